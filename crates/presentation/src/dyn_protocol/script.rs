@@ -13,7 +13,7 @@ use crate::dyn_protocol::DynProtocol;
 use crate::dyn_protocol::erased::{Any, Displayable, Erased, with};
 use crate::dyn_protocol::typed_world::{TypedWorld, World};
 use crate::dyn_protocol::value::{self, OrDefault, Value};
-use crate::model_check::report::Warning;
+use crate::model_check::report::{RuleOff, Warning};
 use crate::protocol_view::ProtocolView;
 use crate::script::marks::NoteMark;
 use crate::script::requests::FormsByNode;
@@ -136,6 +136,10 @@ impl<P: ProtocolView> ScriptView<DynProtocol> for Erased<P> {
 
     fn warnings(&self) -> Vec<Warning> {
         self.typed_script().warnings()
+    }
+
+    fn rules_off(&self) -> Vec<RuleOff> {
+        self.typed_script().rules_off()
     }
 
     fn is_exercise(&self) -> bool {

@@ -16,7 +16,7 @@ pub use splitbrain_sim::world::action::ArbitraryBudget;
 pub struct CheckReport {
     pub bounds: Bounds,
     pub requests: Requests,
-    /// The built-in rules that the scenario turns off.
+    /// The rules that the scenario turns off.
     pub rules_off: Vec<RuleOff>,
     /// Invariants, then the liveness property, then a script's `sometimes`.
     pub properties: Vec<PropertyResult>,

@@ -142,7 +142,10 @@ impl<P: ProtocolView> Stages<P> {
         let report = CheckReport {
             bounds: Bounds { budget, assumptions, ordered, arbitrary, prefix_events },
             requests: inputs::requests(scenario, &cluster),
-            rules_off: inputs::rules_off(scenario, &cluster),
+            rules_off: match protocol.script() {
+                Some(script) => script.rules_off(),
+                None => inputs::rules_off(scenario, &cluster),
+            },
             properties: results,
             ..CheckReport::default()
         };

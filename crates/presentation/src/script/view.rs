@@ -11,7 +11,7 @@ use splitbrain_sim::world::network::Network;
 use splitbrain_sim::world_view::WorldView;
 
 use crate::cluster_info::PropertyText;
-use crate::model_check::report::Warning;
+use crate::model_check::report::{RuleOff, Warning};
 use crate::script::marks::NoteMark;
 use crate::script::requests::FormsByNode;
 use crate::script::run::{MessageWords, OpenGoals, RanPart, Recorded};
@@ -181,6 +181,9 @@ pub trait ScriptView<P: Protocol = Self> {
     /// Warnings about the parts that have not run since [`ScriptView::watch_coverage`], and about a
     /// missing `ask`.
     fn warnings(&self) -> Vec<Warning>;
+
+    /// The script's rules that are off, unless it is an exercise, whose rules grade it.
+    fn rules_off(&self) -> Vec<RuleOff>;
 
     /// Whether the script has an `exercise` line, whose goal applies only to its own run.
     fn is_exercise(&self) -> bool;

@@ -4,7 +4,7 @@ use std::sync::Arc;
 
 use splitbrain_base::lang::{Lang, LocalizedText};
 use splitbrain_base::localized;
-use splitbrain_presentation::model_check::report::Warning;
+use splitbrain_presentation::model_check::report::{RuleOff, Warning};
 use splitbrain_presentation::script::marks::NoteMark;
 use splitbrain_presentation::script::requests::FormsByNode;
 use splitbrain_presentation::script::run::{MessageWords, OpenGoals, RanPart, Recorded};
@@ -266,6 +266,15 @@ impl ScriptView for OwnProtocol {
         let script = &self.program.script;
         let uncovered = self.meter.coverage().map(|coverage| coverage.uncovered(script));
         warnings::warnings(script, uncovered.unwrap_or_default())
+    }
+
+    fn rules_off(&self) -> Vec<RuleOff> {
+        let rules = self.program.script.appearance.rules.iter();
+        let off = rules.filter(|rule| !rule.is_on && !self.is_exercise()).map(|rule| {
+            let [title, _] = self.program.title_and_description(&rule.text);
+            RuleOff { key: rule.name.clone(), value: rule.value.clone(), title }
+        });
+        off.collect()
     }
 
     fn is_exercise(&self) -> bool {
