@@ -1,6 +1,5 @@
 //! The command `render`: draws a moment of a run, or the plot of an experiment, as an SVG image.
 
-use std::fs;
 use std::io::Write;
 use std::ops::RangeInclusive;
 use std::path::{Path, PathBuf};
@@ -23,10 +22,11 @@ use splitbrain_render::trace::{Purpose, Trace};
 use splitbrain_timeline::axis::Axis;
 
 use crate::choice::one_of;
-use crate::error::{CliError, file_error, invalid};
+use crate::error::{CliError, invalid};
 use crate::input::{self, Input};
 use crate::output::{is_stdout, warn};
 use crate::progress::Progress;
+use crate::protected;
 use crate::simulation::{Simulation, Snapshots};
 use crate::sweep::{self, threads};
 use crate::trace;
@@ -51,9 +51,10 @@ Examples:
 
 /// Draw a run, or the plot of an experiment, as an SVG image
 ///
-/// The image matches the page and embeds the run's link, so it can be reopened. The view player
-/// is what an embedded figure shows: the nodes with their state, its summary, and the note. Of a
-/// side-by-side comparison, the other views draw the first run.
+/// The image matches the page. That of a scenario embeds its link without comments, so it can be
+/// reopened; that of a trace holds only what it shows. The view player is what an embedded figure
+/// shows: the nodes with their state, its summary, and the note. Of a side-by-side comparison, the
+/// other views draw the first run.
 #[derive(Args)]
 #[command(after_help = EXAMPLES)]
 pub struct RenderArgs {
@@ -137,13 +138,15 @@ pub fn render(args: &RenderArgs, out: &mut impl Write) -> Result<(), CliError> {
     } else {
         args.trace.read(&args.scenario)?
     };
+    // Neither picture is written if one can't be.
+    targets.iter().filter_map(|(_, file)| file.as_deref()).try_for_each(protected::check)?;
     let (subject, mut warnings) = subject(input, &options)?;
     for (theme, file) in targets {
         let Picture { svg, warning, .. } =
             subject.draw(&Options { theme, ..options.clone() }).map_err(invalid)?;
         warnings.extend(warning.filter(|warning| !warnings.contains(warning)));
         match file {
-            Some(file) => fs::write(&file, svg).map_err(file_error(&file))?,
+            Some(file) => protected::write(&file, svg)?,
             None => out.write_all(svg.as_bytes())?,
         }
     }
@@ -183,8 +186,6 @@ pub fn subject(input: Input, options: &Options) -> Result<(Subject, Vec<String>)
         Input::Trace(linked) => {
             let trace = Trace {
                 player: trace::read_for(&linked, Purpose::Drawing)?,
-                // The picture is drawn even if the trace is too long for a link.
-                payload: linked.encode().unwrap_or_default(),
                 name: linked.link.source.name,
             };
             (Subject::Trace(Box::new(trace)), Vec::new())

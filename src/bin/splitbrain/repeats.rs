@@ -68,7 +68,8 @@ mod tests {
     use super::*;
 
     /// The options whose values add up. `--hash` takes a function and `number`, and warns itself.
-    const LISTS: [&str; 5] = ["consistency-models", "hash", "nemesis", "nodes", "show"];
+    const LISTS: [&str; 6] =
+        ["consistency-models", "hash", "ignore-field", "nemesis", "nodes", "show"];
 
     /// The command with options that take any text, and need no other.
     fn lenient(command: Command) -> Command {

@@ -58,7 +58,8 @@ fn a_run_of_fixed_length_stays_and_only_strict_fails() {
         let list = format!("{input} holds");
         for (arguments, status) in [
             (["run", input, "--check"], 0),
-            (["check", "-", "--json"], 0),
+            // Without its only request, the run gives no evidence for `holds`.
+            (["check", "-", "--json"], i32::from(input == request)),
             (["check", "-", "--strict"], 1),
         ] {
             let output = splitbrain(&arguments, &list);

@@ -13,11 +13,11 @@ use crate::dyn_protocol::DynProtocol;
 use crate::dyn_protocol::erased::{Any, Displayable, Erased, with};
 use crate::dyn_protocol::typed_world::{TypedWorld, World};
 use crate::dyn_protocol::value::{self, OrDefault, Value};
-use crate::model_check::report::Warning;
+use crate::model_check::report::{RuleOff, Warning};
 use crate::protocol_view::ProtocolView;
 use crate::script::marks::NoteMark;
 use crate::script::requests::FormsByNode;
-use crate::script::run::{MessageWords, OpenGoals, RanPart, RecordedTransaction};
+use crate::script::run::{MessageWords, OpenGoals, RanPart, Recorded};
 use crate::script::view::{Doubt, GoalState, Restrictions, ScriptView, StatedFaultModel};
 use crate::shown::ShownMark;
 use crate::table::{Checks, Table};
@@ -65,11 +65,7 @@ impl<P: ProtocolView> ScriptView<DynProtocol> for Erased<P> {
         self.typed_script().open_goals(&TypedWorld::new(world))
     }
 
-    fn record_transactions(
-        &self,
-        seen: &mut OrDefault,
-        world: World,
-    ) -> Option<Vec<RecordedTransaction>> {
+    fn record_transactions(&self, seen: &mut OrDefault, world: World) -> Option<Recorded> {
         self.typed_script().record_transactions(seen.edit(), &TypedWorld::new(world))
     }
 
@@ -140,6 +136,10 @@ impl<P: ProtocolView> ScriptView<DynProtocol> for Erased<P> {
 
     fn warnings(&self) -> Vec<Warning> {
         self.typed_script().warnings()
+    }
+
+    fn rules_off(&self) -> Vec<RuleOff> {
+        self.typed_script().rules_off()
     }
 
     fn is_exercise(&self) -> bool {

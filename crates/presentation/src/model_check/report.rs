@@ -19,7 +19,7 @@ use crate::script::view::Doubt;
 pub struct CheckReport {
     pub bounds: Bounds,
     pub requests: Requests,
-    /// The built-in rules that the scenario turns off.
+    /// The rules that the scenario turns off.
     pub rules_off: Vec<RuleOff>,
     /// Invariants, then the liveness property, then a script's `sometimes`.
     pub properties: Vec<PropertyResult>,
@@ -73,6 +73,8 @@ pub struct RuleSearch {
     pub budget: String,
     /// The search starts after so much of the scenario's own run.
     pub from_ms: Option<u32>,
+    /// The limit at which random runs take over, if the violation needs running clocks.
+    pub states_max: Option<u32>,
 }
 
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]

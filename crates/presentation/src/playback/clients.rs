@@ -7,7 +7,6 @@ use crate::lanes::{Clients, Lanes};
 use crate::ledger::Ledger;
 use crate::notation::ShortHolding;
 use crate::playback::Playback;
-use crate::player::*;
 use crate::protocol_view::ProtocolView;
 use crate::replication_scheme::ReplicationScheme;
 use crate::run_views::ClientRun;

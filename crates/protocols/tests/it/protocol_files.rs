@@ -130,7 +130,7 @@ fn a_value_that_keeps_its_rule_says_so() {
     let kept = "\"down\"\nkeeps = [\"down\"]";
     let code = compile_example("facts-keeps", "protocol.toml", "\"off: report B as down\"", kept);
     let code = code.expect("a protocol");
-    assert!(code.contains(r#"("down", StaticText::new("on: down", "开启：down"))"#), "{code}");
+    assert!(code.contains(r#"StaticText::new("down", "down")), ], keeps: &["down"]"#), "{code}");
 }
 
 #[test]

@@ -115,8 +115,8 @@ fn the_parts_that_ran_are_known_for_every_event() {
     assert_eq!(ran(1), [part("n > 5", "false"), part("n", "3")]);
     assert_eq!(ran(99), []);
     let looped = "node A { let n = 0\n on start { for x in [4, 5] { n = x } } }";
-    let player = finished(&scenario(looped));
-    let values = player.script().unwrap().ran(0).into_iter().filter_map(|part| part.value);
+    let looped = finished(&scenario(looped));
+    let values = looped.script().unwrap().ran(0).into_iter().filter_map(|part| part.value);
     assert_eq!(values.collect::<Vec<_>>(), ["5"], "of what ran twice the last value counts");
     // Looking changes nothing.
     assert_eq!(player.trace_hash(), finished(&scenario(text)).trace_hash());

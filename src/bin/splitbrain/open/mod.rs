@@ -4,7 +4,6 @@ mod browser;
 mod figure;
 mod page;
 
-use std::fs;
 use std::io::Write;
 use std::path::{self, Path, PathBuf};
 
@@ -12,7 +11,7 @@ use clap::Args;
 use splitbrain::experiment;
 use splitbrain::scenario::address::payload_of;
 use splitbrain::scenario::imported_history::HISTORY_BYTES_MAX;
-use splitbrain::scenario::imported_trace::TRACE_BYTES_MAX;
+use splitbrain::scenario::imported_trace::{TRACE_BYTES_MAX, is_linked};
 use splitbrain::scenario::text::{link_with_text, text_of_link};
 use splitbrain_code::link::is_test;
 use splitbrain_import::{BinaryKind, binary_kind};
@@ -25,6 +24,7 @@ use self::page::Content;
 use crate::error::{CliError, file_error, invalid};
 use crate::input::{RawInput, check_length, label, read_bytes};
 use crate::output::{is_stdout, note, write_temporary};
+use crate::protected;
 use crate::test::links;
 use crate::text_scenario::TextScenario;
 use crate::trace;
@@ -75,7 +75,7 @@ pub fn open(args: &OpenArgs, out: &mut impl Write) -> Result<(), CliError> {
     };
     let path = match &args.output {
         Some(path) if is_stdout(path) => return Ok(out.write_all(html.as_bytes())?),
-        Some(path) => fs::write(path, html).map(|()| path.clone()).map_err(file_error(path))?,
+        Some(path) => protected::write(path, html).map(|()| path.clone())?,
         // It is kept, because there is no telling when the browser has read it.
         None => {
             write_temporary(html.as_bytes(), ".html").map_err(file_error(std::env::temp_dir()))?
@@ -122,6 +122,10 @@ fn content(raw: &RawInput) -> Result<Content, CliError> {
             servers_link::decode(text).map_err(invalid)?;
             return Ok(Content::link(query_of(text), &payload_of(text)));
         }
+        // An old picture of a trace holds its link, which is not to enter the address bar.
+        InputKind::Link(text) if is_linked(text) && raw.is_file() => {
+            raw.parse(kind)?;
+        }
         InputKind::Link(text) => {
             let payload = experiment::link::payload(text);
             if is_test(text) && !raw.looks_like_missing_file() {
@@ -137,7 +141,7 @@ fn content(raw: &RawInput) -> Result<Content, CliError> {
             read.map_err(|error| invalid(format!("{}: {error}", raw.label())))?;
         }
         InputKind::Binary if binary == Some(BinaryKind::Module) => {}
-        InputKind::Scenario(_) | InputKind::Picture | InputKind::Binary => {
+        InputKind::Scenario(_) | InputKind::Picture | InputKind::Binary | InputKind::Invalid(_) => {
             raw.parse(kind)?;
         }
         InputKind::Script(_)
@@ -178,7 +182,8 @@ fn trace_content(argument: &str, args: &TraceArgs) -> Result<Content, CliError> 
     let payload = input.encode().map_err(|_| {
         invalid("this trace is too long to be opened with options; set them in the page instead")
     })?;
-    Ok(Content::link("", &payload))
+    // The link is dropped as a file, which keeps it out of the address bar.
+    Ok(Content::link("", GALLERY).with_files([(&input.link.source.name, &payload.into_bytes())]))
 }
 
 /// The query of an address with its `?`. It holds view options such as `t=140`.

@@ -5,7 +5,7 @@ use std::ops::{Deref, Range};
 use std::rc::Rc;
 
 use splitbrain_base::lang::LocalizedText;
-use splitbrain_import::decode_text;
+use splitbrain_import::DecodedFile;
 use splitbrain_import::history::read::{FileReader, Files, HISTORY_BYTES_MAX, Options, Outcomes};
 use splitbrain_import::history::view::judging::Judging;
 use splitbrain_import::history::view::levels::LevelStatus;
@@ -20,6 +20,8 @@ use crate::features::imported_history::examples::EXAMPLES;
 use crate::features::imported_history::open::File;
 use crate::features::imported_history::search::next_of;
 use crate::features::imported_history::strings as words;
+use crate::features::notices::problems::sentence;
+use crate::state::imported_file::ImportedFile;
 use crate::state::imported_history::{HistoryMsg, HistoryPage};
 use crate::state::msg::Cmd;
 use crate::state::sharing::Copied;
@@ -31,8 +33,10 @@ pub struct Opened {
     /// The file's name. Empty before a file is opened, and for pasted text.
     pub name: String,
     pub files: Files,
+    /// The same as JSON, which the tab keeps.
+    content: Option<Rc<str>>,
     /// The text of each option's field, by option name. The next three fields are parsed from it.
-    pub typed: Vec<(&'static str, String)>,
+    pub typed: Vec<(String, String)>,
     pub choices: Choices,
     pub options: Options,
     pub outcomes: Outcomes,
@@ -203,6 +207,7 @@ impl Opened {
         let mut opened = Opened {
             name: String::new(),
             files: Files::default(),
+            content: None,
             typed: Vec::new(),
             choices: Choices::default(),
             options: Options::default(),
@@ -216,6 +221,16 @@ impl Opened {
         opened
     }
 
+    /// Opens what [`HistoryPage::file`] has returned; `None` if it is damaged.
+    pub fn of_kept(file: ImportedFile) -> Option<Opened> {
+        let (name, typed) = serde_json::from_str(&file.settings).ok()?;
+        let files = serde_json::from_str(&file.content).ok()?;
+        let content = Some(file.content);
+        let mut opened = Opened { name, files, content, typed, ..Opened::new(&[]) };
+        opened.read_again();
+        Some(opened)
+    }
+
     fn open(&mut self, files: &[File]) {
         self.name = match files {
             [(name, _)] => name.to_string(),
@@ -224,10 +239,12 @@ impl Opened {
         self.typed.clear();
         match decode(files) {
             Ok(files) => {
+                self.content = serde_json::to_string(&files).ok().map(Rc::from);
                 self.files = files;
                 self.read_again();
             }
             Err(why) => {
+                self.content = None;
                 self.files = Files::default();
                 self.stage = Stage::Failed(why);
             }
@@ -283,16 +300,16 @@ impl Opened {
     }
 }
 
-/// Decodes the files as text, within the size limit. Files of the same name are numbered, because
+/// The texts of the files, within the size limit. Files of the same name are numbered, because
 /// browsers don't reveal their folders.
 fn decode(files: &[File]) -> Result<Files, LocalizedText> {
-    if files.iter().map(|(_, bytes)| bytes.len()).sum::<usize>() > HISTORY_BYTES_MAX {
+    if files.iter().map(|(_, file)| file.bytes.len()).sum::<usize>() > HISTORY_BYTES_MAX {
         return Err(words::too_long(HISTORY_BYTES_MAX >> 20));
     }
-    let decoded = files.iter().zip(1..).map(|((name, bytes), number)| {
+    let decoded = files.iter().zip(1..).map(|((name, file), number)| {
         let is_unique = files.iter().filter(|(other, _)| other == name).count() == 1;
         let name = if is_unique { name.to_string() } else { format!("{name} #{number}") };
-        let text = decode_text(bytes).ok_or_else(|| words::not_text(&name))?;
+        let text = file.valid_content().map_err(|error| sentence(&error.refusal(&name)))?;
         Ok((name, text.into_owned()))
     });
     Ok(Files::new(decoded.collect::<Result<Vec<_>, LocalizedText>>()?))
@@ -301,6 +318,11 @@ fn decode(files: &[File]) -> Result<Files, LocalizedText> {
 impl HistoryPage for Opened {
     fn is_pasted(&self) -> bool {
         self.name.is_empty() && !matches!(self.stage, Stage::Waiting)
+    }
+
+    fn file(&self) -> Option<ImportedFile> {
+        let settings = serde_json::to_string(&(&self.name, &self.typed)).ok()?;
+        Some(ImportedFile { content: self.content.clone()?, settings })
     }
 
     fn work(&mut self, has_time: &dyn Fn() -> bool) -> bool {
@@ -317,7 +339,7 @@ impl HistoryPage for Opened {
         match msg {
             HistoryMsg::ExampleOpened { example } => {
                 if let Some(example) = EXAMPLES.get(example) {
-                    self.open(&[(example.file, example.text.as_bytes())]);
+                    self.open(&[(example.file, DecodedFile::of_text(example.text))]);
                 }
             }
             HistoryMsg::OptionSet { name, value } => {

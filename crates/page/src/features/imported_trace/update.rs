@@ -11,13 +11,14 @@ use splitbrain_import::trace::view::{ImportedTracePlayer, first_moment};
 use splitbrain_presentation::player::{Moment, Player};
 use splitbrain_sim::time::Time;
 
+use crate::features::imported_history::open::File;
 use crate::features::imported_trace::reading::{Read, preview, read};
 use crate::features::notices::problems::sentence;
 use crate::features::open::{fail, reset_session, show_runs};
 use crate::features::selection;
 use crate::state::imported_trace::{ImportedTrace, ImportedTraceMsg, Replay, Search};
 use crate::state::model::{Model, Run, RunSource};
-use crate::state::msg::{Cmd, NamedFile};
+use crate::state::msg::Cmd;
 use crate::state::panels::TimelineView;
 use crate::state::selection::Selection;
 
@@ -30,8 +31,8 @@ pub fn open(model: &mut Model, linked: TraceLink, options: Options) -> Vec<Cmd> 
 }
 
 /// Opens several files as one trace.
-pub fn open_files(model: &mut Model, files: &[NamedFile]) -> Vec<Cmd> {
-    match Source::of_files(files) {
+pub fn open_files(model: &mut Model, files: &[File]) -> Vec<Cmd> {
+    match Source::of_decoded_files(files) {
         Ok(source) => open(model, TraceLink { source, ..TraceLink::default() }, Options::default()),
         Err(error) => fail(model, sentence(&error.message()), None, ""),
     }
@@ -52,6 +53,7 @@ fn begin(model: &mut Model, linked: TraceLink, read: Read) -> Vec<Cmd> {
         problem: None,
         is_beginning: false,
         is_from_link: false,
+        is_in_address: false,
     };
     run_search(&mut opened);
     let first = first_moment(&opened.shown);
@@ -153,7 +155,12 @@ fn reopen_with(
             if !is_same {
                 linked.lanes.clear();
             }
-            begin(model, linked, read)
+            let cmds = begin(model, linked, read);
+            if let Some(reopened) = &mut model.imported_trace {
+                reopened.is_from_link = opened.is_from_link;
+                reopened.is_in_address = opened.is_in_address;
+            }
+            cmds
         }
         Err(error) => {
             model.imported_trace = Some(opened);

@@ -12,13 +12,6 @@ pub fn not_opened() -> LocalizedText {
     LocalizedText::new("This could not be opened", "无法打开")
 }
 
-pub fn read_as_latin1(file: &str) -> LocalizedText {
-    localized!(
-        "{file} is not valid UTF-8, so the invalid bytes were read as Latin-1.",
-        "{file} 不是有效的 UTF-8，其中的无效字节已按 Latin-1 读取。"
-    )
-}
-
 pub fn changed_run(theirs: u32, ours: u32) -> LocalizedText {
     localized!(
         "This run differs from the one that was shared: the link is from engine {theirs}, \
@@ -49,5 +42,20 @@ pub fn other_run() -> LocalizedText {
     LocalizedText::new(
         "This run differs from the one that was shared, although the engine is the same. That is a bug in Splitbrain: please report the link.",
         "引擎相同，但这次运行与生成链接时的不同。这是 Splitbrain 的缺陷：请报告此链接。",
+    )
+}
+
+pub fn file_not_kept() -> LocalizedText {
+    localized!(
+        "This tab can’t store your file, so you will have to open it again after a reload.",
+        "此标签页无法保存你的文件，刷新后需要重新打开它。"
+    )
+}
+
+pub fn file_not_here() -> LocalizedText {
+    localized!(
+        "This address holds no file, and this tab doesn’t have it. Open the file again, or ask \
+         its sender for the link under Share.",
+        "此地址不包含文件，当前标签页中也没有它。请重新打开文件，或请发送者提供“分享”中的链接。"
     )
 }

@@ -4,10 +4,10 @@ use std::sync::Arc;
 
 use splitbrain_base::lang::{Lang, LocalizedText};
 use splitbrain_base::localized;
-use splitbrain_presentation::model_check::report::Warning;
+use splitbrain_presentation::model_check::report::{RuleOff, Warning};
 use splitbrain_presentation::script::marks::NoteMark;
 use splitbrain_presentation::script::requests::FormsByNode;
-use splitbrain_presentation::script::run::{MessageWords, OpenGoals, RanPart, RecordedTransaction};
+use splitbrain_presentation::script::run::{MessageWords, OpenGoals, RanPart, Recorded};
 use splitbrain_presentation::script::view::{
     Cause, Doubt, GoalState, Restrictions, ScriptView, StatedFaultModel,
 };
@@ -154,7 +154,7 @@ impl ScriptView for OwnProtocol {
         &self,
         seen: &mut Memory,
         world: &dyn WorldView<OwnProtocol>,
-    ) -> Option<Vec<RecordedTransaction>> {
+    ) -> Option<Recorded> {
         let script = &self.program.script;
         let has_own_history = self.has_transactions() || script.roles.iter().any(Role::is_client);
         if has_own_history || !script.appearance.shown.has_history {
@@ -162,7 +162,11 @@ impl ScriptView for OwnProtocol {
         }
         // The run itself reports a mistake in a record.
         let has_records = !matches!(take_records(&self.program, &mut seen.history, world), Ok(0));
-        Some(if has_records { recorded(&Checker::new(&seen.history)) } else { Vec::new() })
+        if !has_records {
+            return Some(Recorded::default());
+        }
+        let transactions = recorded(&Checker::new(&seen.history));
+        Some(Recorded { transactions, is_truncated: seen.history.is_too_long() })
     }
 
     fn restrictions(&self) -> Restrictions<'_> {
@@ -259,6 +263,15 @@ impl ScriptView for OwnProtocol {
         let script = &self.program.script;
         let uncovered = self.meter.coverage().map(|coverage| coverage.uncovered(script));
         warnings::warnings(script, uncovered.unwrap_or_default())
+    }
+
+    fn rules_off(&self) -> Vec<RuleOff> {
+        let rules = self.program.script.appearance.rules.iter();
+        let off = rules.filter(|rule| !rule.is_on && !self.is_exercise()).map(|rule| {
+            let [title, _] = self.program.title_and_description(&rule.text);
+            RuleOff { key: rule.name.clone(), value: rule.value.clone(), title }
+        });
+        off.collect()
     }
 
     fn is_exercise(&self) -> bool {
