@@ -429,7 +429,7 @@ pub fn open_sides(scenario: &ValidScenario) -> Result<Vec<Played>, ScenarioError
 }
 
 /// Makes the player of a scenario that has no side-by-side comparison. No event is simulated yet.
-pub fn open_alone(scenario: &ValidScenario) -> Result<Played, ScenarioError> {
+pub(crate) fn open_alone(scenario: &ValidScenario) -> Result<Played, ScenarioError> {
     let part = comparison::only_part(scenario);
     let player = play(&part.scenario)?;
     Ok(Played { part, player })

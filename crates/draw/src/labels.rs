@@ -18,21 +18,22 @@ pub const DIAGRAM: StaticText = StaticText::new(
     "时间线。按上下方向键逐个查看事件。",
 );
 pub const ZOOM_IN: StaticText = StaticText::new("Zoom in", "放大");
-pub const WRITE_KEY: StaticText = StaticText::new("■ forced write", "■ 强制写盘");
-pub const SURPLUS: StaticText =
+pub(crate) const WRITE_KEY: StaticText = StaticText::new("■ forced write", "■ 强制写盘");
+pub(crate) const SURPLUS: StaticText =
     StaticText::new("○ arrived later, with no visible effect", "○ 稍后到达，没有可见的影响");
-pub const LEAD_IN: StaticText = StaticText::new("╰ left its sender earlier", "╰ 更早之前就已发出");
-pub const HIDDEN_HEARTBEATS: StaticText =
+pub(crate) const LEAD_IN: StaticText =
+    StaticText::new("╰ left its sender earlier", "╰ 更早之前就已发出");
+pub(crate) const HIDDEN_HEARTBEATS: StaticText =
     StaticText::new("Most heartbeats are hidden.", "大部分心跳未画出。");
-pub const HIDDEN_PREVOTES: StaticText =
+pub(crate) const HIDDEN_PREVOTES: StaticText =
     StaticText::new("Most PreVotes are hidden.", "大部分预投票未画出。");
-pub const HIDDEN_BOTH: StaticText =
+pub(crate) const HIDDEN_BOTH: StaticText =
     StaticText::new("Most heartbeats and PreVotes are hidden.", "大部分心跳和预投票未画出。");
 pub const ZOOM_OUT: StaticText = StaticText::new("Zoom out", "缩小");
-pub const ZOOM_ALL: StaticText = StaticText::new("Whole run", "整个运行");
-pub const POSITION: StaticText = StaticText::new("Position in the run", "运行中的位置");
-pub const LIE: StaticText = StaticText::new(", a lie", "，谎言");
-pub const CROWDED: StaticText =
+pub(crate) const ZOOM_ALL: StaticText = StaticText::new("Whole run", "整个运行");
+pub(crate) const POSITION: StaticText = StaticText::new("Position in the run", "运行中的位置");
+pub(crate) const LIE: StaticText = StaticText::new(", a lie", "，谎言");
+pub(crate) const CROWDED: StaticText =
     StaticText::new("Event density. Zoom in to see messages.", "事件密度。放大以查看消息。");
 
 pub fn cut_at(since: Time, lang: Lang) -> String {
@@ -45,7 +46,7 @@ fn name(cluster: &ClusterInfo, node: NodeId) -> &str {
     cluster.nodes.get(node.index()).map_or("?", |node| node.name.as_str())
 }
 
-pub fn cut_link(cluster: &ClusterInfo, from: NodeId, to: NodeId, lang: Lang) -> String {
+pub(crate) fn cut_link(cluster: &ClusterInfo, from: NodeId, to: NodeId, lang: Lang) -> String {
     let (from, to) = (name(cluster, from), name(cluster, to));
     text!(lang, "Cut the link {from} – {to}", "切断链路 {from} – {to}")
 }
@@ -161,7 +162,7 @@ pub fn share(share: ViolationShare, lang: Lang) -> String {
 }
 
 /// The description of a link that is cut in one direction or in both.
-pub fn link_is_cut(cluster: &ClusterInfo, cut: &CutLink, lang: Lang) -> String {
+pub(crate) fn link_is_cut(cluster: &ClusterInfo, cut: &CutLink, lang: Lang) -> String {
     let (from, to) = (name(cluster, cut.link.0), name(cluster, cut.link.1));
     if cut.is_one_way {
         text!(lang, "{to} to {from} only", "仅 {to} 到 {from}")

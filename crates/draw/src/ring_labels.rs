@@ -22,7 +22,7 @@ pub const PEAK: StaticText = StaticText::new("peak / mean", "峰值 / 平均");
 pub const TABLE_ENTRIES: StaticText = StaticText::new("table entries", "表项数");
 pub const LOOK_UP: StaticText = StaticText::new("lookup", "查找");
 pub const NO_CHANGE_YET: StaticText = StaticText::new("no change yet", "尚无变化");
-pub const MEMBER_COLUMNS: [StaticText; 5] = [
+pub(crate) const MEMBER_COLUMNS: [StaticText; 5] = [
     StaticText::new("node", "节点"),
     StaticText::new("vnodes", "虚拟节点"),
     StaticText::new("keys", "键数"),
@@ -66,7 +66,7 @@ pub fn keys(count: u64, lang: Lang) -> String {
 
 /// The number of keys that `h(x) mod n` would move. It is exact, because a ring has at most a
 /// million keys and their share was rounded down.
-pub fn modulo_keys(change: &RingChange) -> u64 {
+pub(crate) fn modulo_keys(change: &RingChange) -> u64 {
     (u64::from(change.modulo_ppm) * change.keys).div_ceil(1_000_000)
 }
 
@@ -76,7 +76,7 @@ pub fn slot(position: u32) -> u32 {
 }
 
 /// A position as its slot with so many decimals, rounded down.
-pub fn slot_text(position: u32, decimals: u32) -> String {
+pub(crate) fn slot_text(position: u32, decimals: u32) -> String {
     let scale = 10_u64.pow(decimals);
     let scaled = (u64::from(position) * scale) >> SLOT_SHIFT;
     match decimals as usize {

@@ -112,7 +112,7 @@ impl Beliefs {
     }
 
     /// Whether the sides have different members or points.
-    pub fn disagree(&self) -> bool {
+    pub(crate) fn disagree(&self) -> bool {
         let ring = |side: &Side| {
             let members = side.picture.members.iter().filter(|member| member.up);
             Vec::from_iter(members.map(|member| (member.node, member.keys, member.arc_ppm)))

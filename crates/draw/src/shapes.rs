@@ -4,7 +4,7 @@ use yew::prelude::*;
 
 /// The number of shapes up to which each is an element of its own. A browser lays out and paints
 /// one long path sooner than many short ones.
-pub const SINGLE_MAX: usize = 60;
+pub(crate) const SINGLE_MAX: usize = 60;
 
 /// A group of paths.
 pub struct Shape {
@@ -38,17 +38,17 @@ impl Shape {
     }
 }
 
-pub fn class_if(holds: bool, class: &str) -> &str {
+pub(crate) fn class_if(holds: bool, class: &str) -> &str {
     if holds { class } else { "" }
 }
 
 /// Draws the shapes. In a crowd, those that look alike are one group.
-pub fn draw_shapes(shapes: Vec<Shape>) -> Html {
+pub(crate) fn draw_shapes(shapes: Vec<Shape>) -> Html {
     if shapes.len() > SINGLE_MAX { draw_joined(shapes) } else { draw_each(shapes) }
 }
 
 /// Draws the shapes that look alike as one group.
-pub fn draw_joined(shapes: Vec<Shape>) -> Html {
+pub(crate) fn draw_joined(shapes: Vec<Shape>) -> Html {
     draw_each(joined(shapes))
 }
 

@@ -139,7 +139,7 @@ pub fn owner_class(node: NodeId) -> &'static str {
     OWNER_CLASSES[node.index() % OWNER_CLASSES.len()]
 }
 
-pub fn anchor_name(anchor: Anchor) -> &'static str {
+pub(crate) fn anchor_name(anchor: Anchor) -> &'static str {
     match anchor {
         Anchor::Start => "start",
         Anchor::Middle => "middle",
@@ -158,7 +158,7 @@ pub fn text(label: &Label, class: Classes) -> Html {
 
 /// A label that changes its place in every frame while `is_moving`. A browser lays text out again
 /// when its coordinates change, but not when a group around it moves.
-pub fn moving_text(label: &Label, class: Classes, is_moving: bool) -> Html {
+pub(crate) fn moving_text(label: &Label, class: Classes, is_moving: bool) -> Html {
     if !is_moving {
         return text(label, class);
     }
@@ -206,12 +206,12 @@ pub fn has_many_nodes(cluster: &ClusterInfo) -> bool {
 
 /// The classes of a layer that changes in every frame. Among many nodes it gets a bitmap of its
 /// own, so that the browser need not paint the other layers again.
-pub fn moving_class(cluster: &ClusterInfo) -> Classes {
+pub(crate) fn moving_class(cluster: &ClusterInfo) -> Classes {
     classes!("layer", has_many_nodes(cluster).then_some("composited"))
 }
 
 /// Whether the key presses the focused element, as Enter and Space do.
-pub fn is_press(event: &KeyboardEvent) -> bool {
+pub(crate) fn is_press(event: &KeyboardEvent) -> bool {
     let pressed = matches!(event.key().as_str(), "Enter" | " ");
     if pressed {
         event.prevent_default();

@@ -49,29 +49,11 @@ pub enum BarEnd {
     Unknown,
 }
 
-#[derive(Clone, Debug, PartialEq)]
-pub struct HeldBar {
-    pub rect: Rect,
-    pub colour: usize,
-    pub term: Option<u32>,
-    pub is_belief: bool,
-    pub label: Option<Label>,
-}
-
 /// A numbered step of a violation's proof: a line from a response to a later invocation.
 #[derive(Clone, Debug, PartialEq)]
 pub struct ProofLine {
     pub points: [Point; 4],
     pub number: usize,
-}
-
-#[derive(Clone, Debug, Default, PartialEq)]
-pub struct LaneBars {
-    pub operations: Vec<OperationBar>,
-    /// Bands that replace bars too dense to draw separately.
-    pub crowd: Vec<Rect>,
-    pub held: Vec<HeldBar>,
-    pub proof: Vec<ProofLine>,
 }
 
 impl OperationBar {

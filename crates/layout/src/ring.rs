@@ -7,7 +7,7 @@ use splitbrain_sim::protocol::NodeId;
 use crate::{Point, Rect, Size};
 
 /// The most points drawn individually.
-pub const POINTS_DRAWN_MAX: usize = 400;
+pub(crate) const POINTS_DRAWN_MAX: usize = 400;
 /// The least average length of arcs drawn individually, in px.
 const ARC_PX: f64 = 2.0;
 const RADIUS_MAX: f64 = 420.0;
@@ -90,14 +90,6 @@ pub fn turns(position: u32) -> f64 {
 pub fn owner_index(points: &[RingPoint], position: u32) -> usize {
     let next = points.partition_point(|point| point.position < position);
     if next == points.len() { 0 } else { next }
-}
-
-/// The position of `owner`'s first token at or after `position`, clockwise.
-pub fn point_of(points: &[RingPoint], position: u32, owner: NodeId) -> Option<u32> {
-    let start = owner_index(points, position);
-    let (before, after) = points.split_at(start.min(points.len()));
-    let mut clockwise = after.iter().chain(before);
-    clockwise.find(|point| point.owner == owner).map(|point| point.position)
 }
 
 /// The range that the token at `index` owns: from its predecessor (exclusive) to itself
@@ -193,8 +185,6 @@ pub(crate) mod tests {
         assert_eq!(range(&points, 0), (3 * QUARTER, QUARTER));
         assert!(in_range(range(&points, 0), 0) && in_range(range(&points, 0), QUARTER));
         assert!(!in_range(range(&points, 0), 3 * QUARTER));
-        assert_eq!(point_of(&points, QUARTER + 1, NodeId(0)), Some(QUARTER));
-        assert_eq!(point_of(&points, 0, NodeId(7)), None);
     }
 
     #[test]

@@ -1,13 +1,12 @@
 //! Whether a run has exercised a property. A property that nothing in the run could have violated
 //! counts as not checked, rather than as holding.
 
-use splitbrain_base::lang::{Lang, StaticText};
+use splitbrain_base::lang::StaticText;
 use splitbrain_judge::operation::Action;
 use splitbrain_sim::protocol::Property;
 
 use crate::lanes::requests::RequestStep;
 use crate::lanes::{ClientOperation, Lanes};
-use crate::player::{Moment, Player, PropertyText};
 use crate::property_view::Verdict;
 
 /// Why linearizability is undecided: unlike with other reasons, a violation may have been missed.
@@ -45,21 +44,6 @@ impl Check {
     }
 }
 
-/// The properties that a finished run leaves unchecked because of a Byzantine node.
-pub fn skipped_for_byzantine_nodes(player: &dyn Player) -> Vec<PropertyText> {
-    let end = Moment { applied: player.event_count(), time: player.progress().simulated };
-    if player.byzantine(end).nodes.is_empty() {
-        return Vec::new();
-    }
-    let checks = player.checks(&player.properties(end, Lang::En), end);
-    let skipped = player.cluster().properties.iter().zip(checks).filter(|(property, check)| {
-        let reasons = [BYZANTINE_NODE, READS_BYZANTINE_STATE].map(Check::NotChecked);
-        // A script without a goal has a nameless one.
-        reasons.contains(check) && !property.text.en.is_empty()
-    });
-    skipped.map(|(property, _)| *property).collect()
-}
-
 /// The prefix of a run, from which a protocol decides whether a property has been exercised.
 pub struct SoFar<'a> {
     /// The number of events in the prefix.
@@ -80,10 +64,6 @@ impl SoFar<'_> {
             .operations
             .iter()
             .filter(|operation| operation.answered().is_some_and(|at| at.event < self.applied))
-    }
-
-    pub fn has_operation(&self) -> bool {
-        self.completed().next().is_some()
     }
 
     /// Whether a write or an update has been acknowledged.

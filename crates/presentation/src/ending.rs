@@ -24,7 +24,7 @@ pub struct Lasso {
 
 impl Ending {
     /// The verdict, marked as a violation.
-    pub fn violation_line(&self) -> Option<String> {
+    pub(crate) fn violation_line(&self) -> Option<String> {
         (!self.verdict.is_empty()).then(|| format!("✗ {}", self.verdict))
     }
 

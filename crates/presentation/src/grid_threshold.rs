@@ -4,7 +4,7 @@ use crate::grid::has_grid;
 use crate::player::Player;
 
 /// The most members whose beliefs stand beside them, as a matrix.
-pub const MATRIX_MEMBERS_MAX: usize = 12;
+pub(crate) const MATRIX_MEMBERS_MAX: usize = 12;
 
 /// Whether a run's nodes are drawn as a grid. A grid shows beliefs but no other state, so other
 /// protocols keep their columns for longer.

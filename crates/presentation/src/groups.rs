@@ -47,7 +47,7 @@ pub fn groups(picture: &Picture, roles: &[NodeRole], quorums: &[Quorum]) -> Vec<
 }
 
 /// Like [`groups`]. A node and its twin don't connect their sides, and count as one voter.
-pub fn groups_with_twins(
+pub(crate) fn groups_with_twins(
     picture: &Picture,
     roles: &[NodeRole],
     quorums: &[Quorum],

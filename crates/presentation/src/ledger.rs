@@ -70,7 +70,7 @@ pub struct Ledger {
 
 impl Ledger {
     /// The fate of the request on which a node works after so many events, or else of its last.
-    pub fn latest_fate(&self, node: NodeId, applied: u32) -> Option<Fate> {
+    pub(crate) fn latest_fate(&self, node: NodeId, applied: u32) -> Option<Fate> {
         let taken = self.requests.partition_point(|request| request.asked.event < applied);
         let mut latest = None;
         for request in self.requests[..taken].iter().rev().filter(|it| it.node == node) {

@@ -15,8 +15,8 @@ use crate::narration::schedule::{Skip, TimeScale};
 use crate::narration::traffic::{Period, Traffic, scale_between};
 use crate::player::Player;
 
-pub const FLIGHT_MS: f64 = 600.0;
-pub const QUIET_MS_MAX: f64 = 1_200.0;
+pub(crate) const FLIGHT_MS: f64 = 600.0;
+pub(crate) const QUIET_MS_MAX: f64 = 1_200.0;
 /// The minimum display time of a note, in real ms. `VIOLATION_MS` is that of a violation.
 const NOTE_MS: f64 = 1_800.0;
 const VIOLATION_MS: f64 = 4_000.0;

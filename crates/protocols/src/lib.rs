@@ -27,7 +27,7 @@ pub mod lock;
 pub mod multi_paxos;
 pub mod own;
 pub mod paxos;
-pub mod paxos_acceptor;
+mod paxos_acceptor;
 pub mod pbft;
 pub mod quorum;
 pub mod raft;

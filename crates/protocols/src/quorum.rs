@@ -23,7 +23,7 @@ impl Quorum {
     }
 
     /// The parameter `key` of a protocol whose parameter `n` gives it a group of so many `members`.
-    pub fn from_param(
+    pub(crate) fn from_param(
         values: ParamValues,
         key: &str,
         group: u16,

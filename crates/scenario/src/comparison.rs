@@ -167,7 +167,7 @@ pub fn names(
 }
 
 /// Whether a protocol beside the scenario's own understands the request.
-pub fn is_understood(
+pub(crate) fn is_understood(
     scenario: &Scenario,
     request: &TimedRequest,
     protocols: &[ProtocolInfo],

@@ -6,7 +6,7 @@ use crate::link::checksum::crc32;
 const SIGNATURE: &[u8] = b"\x89PNG\r\n\x1a\n";
 const KEYWORD: &[u8] = b"splitbrain\0";
 /// The element that holds the payload in an SVG file of version 0.5 or older.
-pub const METADATA: (&str, &str) = ("<metadata id=\"splitbrain\">", "</metadata>");
+pub(crate) const METADATA: (&str, &str) = ("<metadata id=\"splitbrain\">", "</metadata>");
 /// The opening tag of that element in newer files. It has no id, since a page may hold several.
 const OPENING_TAG: &str = "<metadata data-name=\"splitbrain\">";
 

@@ -30,7 +30,7 @@ impl Numbering {
     }
 
     /// Appends the names of the twins to those of the nodes.
-    pub fn with_twin_names(&self, mut names: Vec<String>) -> Vec<String> {
+    pub(crate) fn with_twin_names(&self, mut names: Vec<String>) -> Vec<String> {
         let originals = self.twinned.iter().filter_map(|node| names.get(node.index()));
         let twins: Vec<String> = originals.map(|name| twin_name(name)).collect();
         names.extend(twins);
@@ -38,7 +38,7 @@ impl Numbering {
     }
 
     /// The number that the same node or twin has in `other`, if it exists there.
-    pub fn node_in(&self, other: &Numbering, node: NodeId) -> Option<NodeId> {
+    pub(crate) fn node_in(&self, other: &Numbering, node: NodeId) -> Option<NodeId> {
         let Some(nth) = node.index().checked_sub(self.nodes) else {
             return (node.index() < other.nodes).then_some(node);
         };

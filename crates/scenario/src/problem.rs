@@ -30,7 +30,7 @@ pub enum ScenarioError {
 
 impl ScenarioError {
     /// The id of the unknown protocol, if that is the error, or of what can say more about it.
-    pub fn unknown_protocol(&self) -> Option<&str> {
+    pub(crate) fn unknown_protocol(&self) -> Option<&str> {
         match self {
             ScenarioError::UnknownProtocol { id } => Some(id),
             ScenarioError::Side { error, .. } => error.unknown_protocol(),
@@ -166,7 +166,7 @@ pub fn say_param(error: &ParamError) -> LocalizedText {
 
 impl Place {
     /// Puts the place in front of a problem: "fault 1: node 8 does not exist".
-    pub fn say_of(self, problem: &LocalizedText) -> LocalizedText {
+    pub(crate) fn say_of(self, problem: &LocalizedText) -> LocalizedText {
         let place = self.message();
         localized!("{}: {}", "{}:{}", place, problem)
     }

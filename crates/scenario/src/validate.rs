@@ -189,7 +189,7 @@ pub fn put_side_in_order(fault: &mut Fault) {
 }
 
 /// Sorts nodes and removes repetitions.
-pub fn put_in_order(side: &mut Vec<NodeId>) {
+pub(crate) fn put_in_order(side: &mut Vec<NodeId>) {
     sort_by_number(side, |node| node.0.into());
     side.dedup();
 }
@@ -327,7 +327,7 @@ pub fn request(accepts: &Accepts, request: &TimedRequest, nodes: usize) -> Resul
 
 /// Checks a request that some side of a comparison has to understand. `own` is the number of nodes
 /// of the scenario's own protocol.
-pub fn shared_request(
+pub(crate) fn shared_request(
     scenario: &Scenario,
     (accepts, own): (&Accepts, usize),
     asked: &TimedRequest,

@@ -26,7 +26,7 @@ pub struct Token {
 }
 
 /// The byte order mark, with which some editors begin a file. It counts as space.
-pub const BYTE_ORDER_MARK: char = '\u{feff}';
+pub(crate) const BYTE_ORDER_MARK: char = '\u{feff}';
 
 /// Longer signs come first. Those that only other languages have are here to be recognised.
 const SIGNS: &[&str] = &[

@@ -16,7 +16,7 @@
 #![warn(clippy::disallowed_macros, clippy::disallowed_types)]
 
 mod all_errors;
-pub mod appearance;
+mod appearance;
 pub mod completion;
 pub mod conditions;
 pub mod constants;
@@ -29,7 +29,7 @@ pub mod interpreter;
 pub mod lexer;
 pub mod literals;
 mod parser;
-pub mod parts;
+mod parts;
 pub mod program;
 pub mod requests;
 mod resolver;

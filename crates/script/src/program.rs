@@ -14,16 +14,16 @@ use crate::value::{Node, Value};
 /// The largest number of nodes in a script.
 pub const NODES_MAX: usize = 40;
 /// The largest number of properties.
-pub const PROPERTIES_MAX: usize = 32;
+pub(crate) const PROPERTIES_MAX: usize = 32;
 /// The word of a request for which the script gives none.
 pub const REQUEST_WORD: &str = "go";
 /// What can be allowed in a search of every schedule, by the names that the explorer has for it.
 pub const SEARCH_KEYS: &[&str] =
     &["lose", "duplicate", "crash", "torn", "restart", "disk", "pause", "cut", "timer"];
 /// How often each of them can be allowed.
-pub const SEARCH_COUNT_MAX: u32 = 100;
+pub(crate) const SEARCH_COUNT_MAX: u32 = 100;
 /// The longest duration of a timer, in ms: a week.
-pub const TIMER_MS_MAX: i64 = 604_800_000;
+pub(crate) const TIMER_MS_MAX: i64 = 604_800_000;
 /// The greatest number that a client can write to a register.
 pub const WRITTEN_MAX: i64 = 9_999;
 

@@ -8,7 +8,7 @@ use std::sync::Arc;
 /// The largest number of values in one value, all the way down. Long texts count as several.
 pub const SIZE_MAX: u32 = 10_000;
 /// How deep lists, sets and maps may stand in each other.
-pub const NESTING_MAX: u8 = 32;
+pub(crate) const NESTING_MAX: u8 = 32;
 
 /// The weight of a list, set or map without its items.
 const EMPTY_WEIGHT: u32 = 5;
@@ -156,7 +156,7 @@ impl<T: Item> Items<T> {
 }
 
 /// The sizes of several values together.
-pub fn total_size(values: &[Value]) -> u32 {
+pub(crate) fn total_size(values: &[Value]) -> u32 {
     values.iter().map(Item::size).fold(0, u32::saturating_add)
 }
 
@@ -180,7 +180,7 @@ impl Value {
     }
 
     /// `items` are sorted, and none is there twice.
-    pub fn sorted_set(items: Vec<Value>) -> Value {
+    pub(crate) fn sorted_set(items: Vec<Value>) -> Value {
         Value::Set(Arc::new(Items::new(items)))
     }
 

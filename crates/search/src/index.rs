@@ -246,6 +246,6 @@ impl Index {
 }
 
 /// Maps a term's weight to the range from 0 to 1 with BM25's saturation curve.
-pub fn saturated(weight: f32) -> f32 {
+pub(crate) fn saturated(weight: f32) -> f32 {
     weight / (weight + K1)
 }

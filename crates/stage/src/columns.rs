@@ -142,7 +142,12 @@ impl Columns {
     /// The clearest form for a stage of this width that is drawn `scale` times as large; `None` if
     /// a slot or the strip would lack room. With `may_lift`, labels go above the items to make that
     /// room.
-    pub fn enlarged(plan: &Plan, drawn_width: f64, scale: f64, may_lift: bool) -> Option<Columns> {
+    pub(crate) fn enlarged(
+        plan: &Plan,
+        drawn_width: f64,
+        scale: f64,
+        may_lift: bool,
+    ) -> Option<Columns> {
         let (width, has_left) = (drawn_width / scale, has_left_column(plan, drawn_width));
         let Wishes { left, items, mut indent } = Wishes::new(plan, drawn_width, has_left);
         let is_wide = drawn_width >= TWO_COLUMNS_MIN;
@@ -200,7 +205,7 @@ impl Columns {
     }
 
     /// Whether a node's items stand under each other.
-    pub fn stacks_items(&self, plan: &Plan, node: NodeId) -> bool {
+    pub(crate) fn stacks_items(&self, plan: &Plan, node: NodeId) -> bool {
         self.is_facing || self.has_left && plan.is_left(node)
     }
 
@@ -224,7 +229,7 @@ impl Columns {
         if self.stacks_items(plan, node) && is_long { BETWEEN_STACKS } else { 0.0 }
     }
 
-    pub fn least_row(&self, plan: &Plan, node: NodeId) -> f64 {
+    pub(crate) fn least_row(&self, plan: &Plan, node: NodeId) -> f64 {
         let height = if self.stacks_items(plan, node) {
             let items = STACK_LINE * item_count(&plan.slots[node.index()]) as f64;
             LABEL_LINE + items + self.around_stack(plan, node)

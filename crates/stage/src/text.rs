@@ -13,7 +13,7 @@ pub fn width(text: &str) -> f64 {
 }
 
 /// The width of a text that is not bold.
-pub fn plain_width(text: &str) -> f64 {
+pub(crate) fn plain_width(text: &str) -> f64 {
     PLAIN.width(text)
 }
 

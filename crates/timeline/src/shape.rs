@@ -113,7 +113,7 @@ impl Life {
     }
 
     /// The lives of the forms of one shape, each of which replaces the last at its moment.
-    pub fn of_forms(moments: &[Moment]) -> impl Iterator<Item = Life> {
+    pub(crate) fn of_forms(moments: &[Moment]) -> impl Iterator<Item = Life> {
         let ends = moments.iter().skip(1).chain([&NEVER]);
         moments.iter().zip(ends).map(|(&from, &until)| Life { from, until, first_form: moments[0] })
     }

@@ -8,9 +8,9 @@ use yew::prelude::*;
 use crate::svg::{at, cross, polyline, px, translation};
 
 /// The distance from the middle of a line of text to its baseline.
-pub const BASELINE: f64 = 4.2;
+pub(crate) const BASELINE: f64 = 4.2;
 /// A disk, 9 units wide. To be stroked.
-pub const DISK: &str = "M-4.5-4.5h9v9h-9zM-4.5 0h9";
+pub(crate) const DISK: &str = "M-4.5-4.5h9v9h-9zM-4.5 0h9";
 
 /// The class that sets the colours of a group's area.
 pub fn tone(group: &Group) -> &'static str {
@@ -59,7 +59,7 @@ pub fn rounded(rect: Rect, grown: f64, corner: f64) -> String {
     format!("M{start}h{w}{arc}{r} {r}v{h}{arc}-{r} {r}h-{w}{arc}-{r}-{r}v-{h}{arc}{r}-{r}z")
 }
 
-pub fn hexagon(centre: Point, radius: f64) -> String {
+pub(crate) fn hexagon(centre: Point, radius: f64) -> String {
     let corner = |sixth: u8| centre.along(Point::at_turn(f64::from(sixth) / 6.0), radius);
     polyline(&[0, 1, 2, 3, 4, 5].map(corner)) + "z"
 }
@@ -87,7 +87,7 @@ pub fn timer(centre: Point, radius: f64, left: f32) -> Html {
 
 /// A group around the origin that is moved to `to`. Only a style can be animated in all browsers,
 /// and only an attribute stays in a saved figure.
-pub fn sliding(key: u16, class: Classes, to: Point, content: Html) -> Html {
+pub(crate) fn sliding(key: u16, class: Classes, to: Point, content: Html) -> Html {
     let style = format!("transform:translate({}px,{}px)", px(to.x), px(to.y));
     let class = classes!("slides", class);
     html! { <g {key} {class} transform={translation(to)} {style}>{ content }</g> }

@@ -27,7 +27,7 @@ pub fn fingerprint(drawing: &str) -> String {
 }
 
 /// A written drawing with a prefix before its ids. Text has its quotes escaped, and stays as it is.
-pub fn with_prefixed_ids(drawing: &str, prefix: &str) -> String {
+pub(crate) fn with_prefixed_ids(drawing: &str, prefix: &str) -> String {
     let mut prefixed = drawing.to_string();
     for start in [" id=\"", "=\"url(#", " href=\"#"] {
         prefixed = prefixed.replace(start, &format!("{start}{prefix}-"));
@@ -36,7 +36,7 @@ pub fn with_prefixed_ids(drawing: &str, prefix: &str) -> String {
 }
 
 /// A written drawing whose ids no other drawing has.
-pub fn with_own_ids(drawing: &str) -> String {
+pub(crate) fn with_own_ids(drawing: &str) -> String {
     with_prefixed_ids(drawing, &fingerprint(drawing))
 }
 

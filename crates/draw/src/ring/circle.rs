@@ -107,7 +107,7 @@ impl Circle {
     }
 
     /// The number of stored keys that have a dot.
-    pub fn keys_drawn(&self, view: &RingPicture) -> usize {
+    pub(crate) fn keys_drawn(&self, view: &RingPicture) -> usize {
         let is_stored =
             |dot: &&Dot| !dot.is_looked_up || view.dots.iter().any(|key| key.name == dot.key.name);
         self.dots.iter().filter(is_stored).count()
@@ -234,7 +234,7 @@ impl Circle {
 }
 
 /// A fact in the centre of a ring: a large count above two lines.
-pub fn centred(fact: &Fact, centre: Point, width: f64) -> Vec<Text> {
+pub(crate) fn centred(fact: &Fact, centre: Point, width: f64) -> Vec<Text> {
     let line = |words: &str, down: f64, font: Font| {
         let at = Point::new(centre.x, centre.y + down);
         Text::new(font.cut(words, width), at, Anchor::Middle, font)

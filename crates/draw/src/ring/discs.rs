@@ -69,12 +69,12 @@ pub struct Disc {
 }
 
 /// The radius of a disc that holds a name.
-pub fn least_radius(name: &str) -> f64 {
+pub(crate) fn least_radius(name: &str) -> f64 {
     (BOLD.width(name) / 2.0 + 2.5).max(RADIUS_MIN)
 }
 
 /// Whether each position of a ring gets a disc, given the room for that.
-pub fn are_few(view: &RingPicture) -> bool {
+pub(crate) fn are_few(view: &RingPicture) -> bool {
     let (points, members) = (&view.points, &view.members);
     points.len() + view.removed.len() <= EACH_MAX * members.len()
         && points.iter().all(|point| point.number.is_some())
@@ -170,7 +170,7 @@ pub fn face(at: Point, radius: f64, name: &str, state: NodeState) -> Html {
 }
 
 impl Disc {
-    pub fn draw_stem(&self) -> Html {
+    pub(crate) fn draw_stem(&self) -> Html {
         let removed = self.index.is_none().then_some("removed");
         let class = classes!("stem", removed, owner_class(self.point.owner));
         let width = if self.radius > THIN_RADIUS_MAX { 3.0 } else { 2.0 };

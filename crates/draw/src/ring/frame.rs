@@ -19,7 +19,7 @@ const MARGIN: f64 = 8.0;
 pub const LINE: f64 = 17.0;
 const HEADLINE: f64 = 24.0;
 /// The heights of a lookup as a straightened piece of the ring, and as two sentences.
-pub const STRIP: f64 = 90.0;
+pub(crate) const STRIP: f64 = 90.0;
 const SENTENCES: f64 = 2.0 * LINE + 2.0;
 /// What the ring of a partition's side has above and below it: a title and two sentences.
 const AROUND_SIDE: f64 = LINE + 4.0 + SENTENCES;
@@ -129,7 +129,7 @@ impl Contents {
     }
 
     /// The least height in the page, where many rows may scroll.
-    pub fn least_height_in_page(&self, width: f64) -> f64 {
+    pub(crate) fn least_height_in_page(&self, width: f64) -> f64 {
         let is_narrow_ring = self.form == Form::Ring && width < WIDE_MIN;
         let in_view = if is_narrow_ring { NARROW_ROWS_IN_VIEW } else { ROWS_IN_VIEW };
         let rows = self.rows.map(|rows| rows.min(in_view));

@@ -21,7 +21,7 @@ pub struct Font {
 }
 
 /// The smallest fonts. Plain text is grey, and bold text black.
-pub const PLAIN: Font = Font::plain(12.0);
+pub(crate) const PLAIN: Font = Font::plain(12.0);
 pub const BOLD: Font = Font::bold(12.0);
 
 impl Font {
@@ -86,7 +86,7 @@ impl Text {
         Text::new(font.fit(wordings, room.width()), Point::new(x, y), anchor, font)
     }
 
-    pub fn with_class(mut self, class: impl Into<Classes>) -> Text {
+    pub(crate) fn with_class(mut self, class: impl Into<Classes>) -> Text {
         self.class.push(class);
         self
     }
@@ -121,7 +121,7 @@ pub fn texts(texts: &[Text]) -> Html {
 
 /// Shapes that are drawn as one path for each look, in the order of first use.
 #[derive(Default)]
-pub struct Paths(Vec<([&'static str; 3], String)>);
+pub(crate) struct Paths(Vec<([&'static str; 3], String)>);
 
 impl Paths {
     /// Adds a shape with its classes, of which some may be empty.

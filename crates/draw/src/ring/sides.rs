@@ -62,7 +62,7 @@ impl SideRing {
 }
 
 /// Says how many keys the sides give to different owners.
-pub fn two_owners(sides: &[SideRing], lang: Lang) -> String {
+pub(crate) fn two_owners(sides: &[SideRing], lang: Lang) -> String {
     let [first, others @ ..] = sides else { return String::new() };
     let keys = listed_keys(&first.view);
     let mut count = 0;

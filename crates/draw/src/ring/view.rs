@@ -8,7 +8,7 @@ use splitbrain_sim::protocol::NodeId;
 use splitbrain_sim::sort::sort_by_number;
 
 /// A picture that shows only who owns what.
-pub fn without_change(picture: &RingPicture) -> RingPicture {
+pub(crate) fn without_change(picture: &RingPicture) -> RingPicture {
     let mut picture = without_moves(RingPicture { change: None, ..picture.clone() });
     picture.members.retain(|member| member.up);
     for point in &mut picture.points {
@@ -50,7 +50,7 @@ fn without_moves(mut picture: RingPicture) -> RingPicture {
 }
 
 /// The keys that a picture lists, which are a sample if there are many.
-pub fn listed_keys(picture: &RingPicture) -> &[KeyMark] {
+pub(crate) fn listed_keys(picture: &RingPicture) -> &[KeyMark] {
     &picture.keys
 }
 

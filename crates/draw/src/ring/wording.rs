@@ -11,7 +11,7 @@ use crate::ring::lookup::Lookup;
 use crate::ring::marks::Font;
 use crate::ring_labels::{grouped, keys, modulo_keys, name, slot};
 
-pub const RANGE: StaticText = StaticText::new("Ring: 0–4095", "范围 0–4095");
+pub(crate) const RANGE: StaticText = StaticText::new("Ring: 0–4095", "范围 0–4095");
 /// The most nodes that a sentence lists.
 const LISTED_MAX: usize = 3;
 
@@ -328,7 +328,7 @@ impl Wording<'_> {
     }
 
     /// Says where that key was before the latest change, and where its copies are.
-    pub fn former_bucket(&self, view: &RingPicture, path: &KeyPath) -> Vec<String> {
+    pub(crate) fn former_bucket(&self, view: &RingPicture, path: &KeyPath) -> Vec<String> {
         let copies = path.replicas.get(1..).unwrap_or_default();
         let former = if view.placed_by == PlacedBy::Remainder {
             self.division(path.position, &view.former_members)

@@ -17,7 +17,7 @@ use crate::symbols::{BOLT, PAUSE};
 const CORNER_RADIUS: f64 = 4.0;
 
 /// The partitions, lanes and bars in a window.
-pub fn under_rows(timeline: &Timeline, lanes: Option<&LaneLayer>, window: &Window) -> Html {
+pub(crate) fn under_rows(timeline: &Timeline, lanes: Option<&LaneLayer>, window: &Window) -> Html {
     let operations = lanes.map_or(&[][..], |lanes| &lanes.judged.lanes.operations);
     ground(timeline, operations, window)
         .iter()

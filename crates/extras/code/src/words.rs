@@ -53,7 +53,7 @@ pub fn violation_title(kind: ViolationKind) -> StaticText {
 }
 
 /// Returns what a workload checks, as a name and its meaning with a dash between them.
-pub fn workload_property(workload: Workload) -> StaticText {
+pub(crate) fn workload_property(workload: Workload) -> StaticText {
     match workload {
         Workload::Echo => {
             StaticText::new("Echo — a response repeats its request", "回显 — 响应与请求的内容相同")

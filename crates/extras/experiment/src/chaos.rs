@@ -81,7 +81,7 @@ impl Chaos {
 }
 
 /// The time at which everything heals, if it does.
-pub fn heal_time(chaos: &[Chaos]) -> Option<Time> {
+pub(crate) fn heal_time(chaos: &[Chaos]) -> Option<Time> {
     chaos.iter().find_map(|item| match item {
         Chaos::Heal { at_ms } => Some(Time::from_ms((*at_ms).into())),
         _ => None,

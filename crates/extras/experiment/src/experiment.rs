@@ -19,7 +19,7 @@ use crate::load::Load;
 use crate::regions::Regions;
 
 /// The number of runs of each setting, unless the link has `runs`.
-pub const RUNS_DEFAULT: u32 = 1_000;
+pub(crate) const RUNS_DEFAULT: u32 = 1_000;
 
 /// A scenario to run with many seeds and settings. Check it with
 /// [`ValidExperiment::new`](crate::valid::ValidExperiment::new) before running it.

@@ -13,15 +13,15 @@ pub const TOTAL_RUNS_MAX: u64 = 1_000_000;
 /// The varied parameters.
 pub const AXES_MAX: usize = 2;
 /// The values of one varied parameter.
-pub const VALUES_MAX: usize = 64;
+pub(crate) const VALUES_MAX: usize = 64;
 /// The combinations of sides and values.
-pub const SETTINGS_MAX: usize = 256;
+pub(crate) const SETTINGS_MAX: usize = 256;
 /// The same in an experiment with a goal.
-pub const CANDIDATES_MAX: usize = 64;
+pub(crate) const CANDIDATES_MAX: usize = 64;
 /// The nodes of a run times its simulated seconds.
-pub const NODE_SECONDS_MAX: u64 = 1_000_000;
+pub(crate) const NODE_SECONDS_MAX: u64 = 1_000_000;
 /// The first seed. The room above it is for the following runs, the tuner's included.
-pub const SEED_MAX: u64 = u64::MAX - u32::MAX as u64;
+pub(crate) const SEED_MAX: u64 = u64::MAX - u32::MAX as u64;
 
 /// One of the limits, with the words for an experiment that exceeds it.
 pub(crate) struct Limit {
@@ -40,13 +40,13 @@ impl Limit {
         what: ["{} runs for each setting", "每种配置运行 {} 次"],
         remedy: ["lower \"runs\"", "请减小“runs”"],
     };
-    pub const TOTAL_RUNS: Limit = Limit {
+    pub(crate) const TOTAL_RUNS: Limit = Limit {
         key: "runs",
         max: TOTAL_RUNS_MAX,
         what: ["{} runs in total", "总共运行 {} 次"],
         remedy: ["lower \"runs\" or vary fewer values", "请减小“runs”或减少取值"],
     };
-    pub const AXES: Limit = Limit {
+    pub(crate) const AXES: Limit = Limit {
         key: "vary",
         max: AXES_MAX as u64,
         what: ["{} varied parameters", "有 {} 个可变参数"],
@@ -64,13 +64,13 @@ impl Limit {
         what: ["{} settings", "有 {} 种配置"],
         remedy: FEWER_VALUES,
     };
-    pub const CANDIDATES: Limit = Limit {
+    pub(crate) const CANDIDATES: Limit = Limit {
         key: "vary",
         max: CANDIDATES_MAX as u64,
         what: ["{} candidates for the tuner", "调优器有 {} 个候选配置"],
         remedy: FEWER_VALUES,
     };
-    pub const NODE_SECONDS: Limit = Limit {
+    pub(crate) const NODE_SECONDS: Limit = Limit {
         key: "until",
         max: NODE_SECONDS_MAX,
         what: [
@@ -97,19 +97,19 @@ impl Limit {
         what: ["some seeds could give a run {} faults", "某些种子可能使一次运行有 {} 个故障"],
         remedy: FEWER_FAULTS,
     };
-    pub const LOAD_BYTES: Limit = Limit {
+    pub(crate) const LOAD_BYTES: Limit = Limit {
         key: "load",
         max: PAYLOAD_BYTES_MAX as u64,
         what: LINK_BYTES,
         remedy: FEWER_REQUESTS,
     };
-    pub const CHAOS_BYTES: Limit = Limit {
+    pub(crate) const CHAOS_BYTES: Limit = Limit {
         key: "chaos",
         max: PAYLOAD_BYTES_MAX as u64,
         what: LINK_BYTES,
         remedy: FEWER_FAULTS,
     };
-    pub const SCENARIO_BYTES: Limit = Limit {
+    pub(crate) const SCENARIO_BYTES: Limit = Limit {
         key: "runs",
         max: PAYLOAD_BYTES_MAX as u64,
         what: LINK_BYTES,

@@ -145,7 +145,7 @@ impl Clients {
     }
 
     /// Whether a load could contain such a request, unlike an operator's `join` or `timeout`.
-    pub fn could_send(&self, request: &TimedRequest) -> bool {
+    pub(crate) fn could_send(&self, request: &TimedRequest) -> bool {
         self.0.iter().any(|(node, requests)| {
             *node == request.node
                 && (*requests != Requests::Keys || request.word.as_str().starts_with(['p', 'g']))

@@ -129,7 +129,7 @@ pub fn estimate(estimate: &Estimate, unit: Unit, lang: Lang) -> String {
 }
 
 /// An estimate for a sentence: `977.7 ms (95% CI 969.2–1,130 ms)`.
-pub fn estimate_in_full(estimate: &Estimate, unit: Unit) -> LocalizedText {
+pub(crate) fn estimate_in_full(estimate: &Estimate, unit: Unit) -> LocalizedText {
     let text = |lang| with_interval(estimate, unit, lang, &format!("{} ", CI.get(lang)));
     LocalizedText::new(text(Lang::En), text(Lang::Zh))
 }
@@ -151,7 +151,7 @@ fn with_interval(estimate: &Estimate, unit: Unit, lang: Lang, name: &str) -> Str
 }
 
 /// `p = 0.057` or `p < 0.001`.
-pub fn p_value(p: f64) -> String {
+pub(crate) fn p_value(p: f64) -> String {
     if p < 0.001 { "p < 0.001".into() } else { format!("p = {}", decimal(p, 3)) }
 }
 
@@ -177,7 +177,7 @@ pub fn unfinished(unfinished: usize, runs: usize, unit: Unit) -> LocalizedText {
 }
 
 /// Says how many runs a quantile's confidence interval needs, if there are too few.
-pub fn runs_needed_for(estimate: &Estimate) -> Option<LocalizedText> {
+pub(crate) fn runs_needed_for(estimate: &Estimate) -> Option<LocalizedText> {
     let Statistic::Quantile(permille) = estimate.statistic else { return None };
     let (name, needed) = (|lang| estimate.statistic.title(lang), count(runs_needed(permille)));
     has_too_few_runs(estimate).then(|| {

@@ -10,7 +10,7 @@ use splitbrain_scenario::scenario::ENGINE_EPOCH;
 use crate::table::{Batch, Table};
 use crate::valid::ValidExperiment;
 
-pub const SHARDS_MAX: u32 = 10_000;
+pub(crate) const SHARDS_MAX: u32 = 10_000;
 
 /// One of `count` parts of an experiment, numbered from 1.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]

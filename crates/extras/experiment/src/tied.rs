@@ -14,7 +14,7 @@ use crate::experiment::Experiment;
 use crate::valid::measures_of;
 
 pub const ELECTION: &str = "election";
-pub const SPREAD: &str = "spread";
+pub(crate) const SPREAD: &str = "spread";
 /// The pair of a link that draws each election timeout from T to 2T, as etcd does.
 pub(crate) const SPREAD_PAIR: &str = "spread=election";
 pub(crate) const KEYS: &str = "keys";

@@ -72,7 +72,7 @@ impl<'a> Json<'a> {
     }
 
     /// Returns the `type` of a message's body, or an empty string.
-    pub fn message_type(self) -> Cow<'a, str> {
+    pub(crate) fn message_type(self) -> Cow<'a, str> {
         self.get("type").and_then(Json::string).unwrap_or_default()
     }
 

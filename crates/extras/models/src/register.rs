@@ -16,7 +16,7 @@ pub type Id = u8;
 pub type Value = u8;
 
 const CLIENTS_MAX: usize = 4;
-pub const SERVERS_MAX: usize = 7;
+pub(crate) const SERVERS_MAX: usize = 7;
 
 const CLIENTS: ParamSpec = ParamSpec::number("clients", 1, CLIENTS_MAX as u32, "2");
 const SERVERS: ParamSpec = ParamSpec::number("servers", 1, SERVERS_MAX as u32, "3");

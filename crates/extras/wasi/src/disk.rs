@@ -104,7 +104,7 @@ impl Contents {
     }
 
     /// The size of the list of blocks.
-    pub fn index_bytes(&self) -> u64 {
+    pub(crate) fn index_bytes(&self) -> u64 {
         8 * self.0.len() as u64
     }
 
@@ -146,7 +146,7 @@ impl Contents {
     }
 
     /// Returns the size of the blocks that this version does not share with `older`.
-    pub fn bytes_added_to(&self, older: &Contents) -> u64 {
+    pub(crate) fn bytes_added_to(&self, older: &Contents) -> u64 {
         let added = self.0.iter().enumerate().map(|(index, block)| {
             let is_shared = older.0.get(index).is_some_and(|old| Arc::ptr_eq(old, block));
             if is_shared { 0 } else { block.bytes.len() as u64 }

@@ -17,9 +17,9 @@ pub const STACK_BYTES: u64 = 4 * MIB;
 pub const THREADS: u64 = 256;
 /// The default for the instructions in one reaction. A byte that a system call copies counts as
 /// one.
-pub const INSTRUCTIONS: u64 = 5_000_000_000;
+pub(crate) const INSTRUCTIONS: u64 = 5_000_000_000;
 /// The system calls in one reaction.
-pub const SYSTEM_CALLS: u64 = 1_000_000;
+pub(crate) const SYSTEM_CALLS: u64 = 1_000_000;
 /// The lines on standard output and standard error in one reaction.
 pub const LINES: u64 = 100_000;
 /// The bytes on standard output and standard error since the start.
@@ -31,11 +31,11 @@ pub const STARVATION_MS: u64 = 500;
 /// The files and directories.
 pub const FILES: u64 = 1_024;
 /// The open file descriptors.
-pub const OPEN_FILES: u64 = 1_024;
+pub(crate) const OPEN_FILES: u64 = 1_024;
 /// The total size of all files, in bytes.
-pub const DISK_BYTES: u64 = 64 * MIB;
+pub(crate) const DISK_BYTES: u64 = 64 * MIB;
 /// The bytes made durable since the start, metadata included. A run keeps every version of a disk.
-pub const SYNCED_BYTES: u64 = 512 * MIB;
+pub(crate) const SYNCED_BYTES: u64 = 512 * MIB;
 
 /// A limit that a process reached. Its text continues a sentence that starts with the node's name.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, thiserror::Error)]

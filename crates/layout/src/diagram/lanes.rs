@@ -11,10 +11,8 @@ use crate::axes::{Axes, View};
 
 /// The minimum lane spacing, in px.
 pub const GAP_MIN: f64 = 24.0;
-/// The lane spacing for a replicated log, where bars replace most notes.
-const GAP_BARS: f64 = 26.0;
 /// The lane spacing that leaves room for notes beside the bars.
-pub const GAP_NOTES: f64 = 36.0;
+pub(crate) const GAP_NOTES: f64 = 36.0;
 /// The tightest lane spacing. If the lanes still don't fit, the drawing grows.
 const GAP_TIGHT: f64 = 17.0;
 const GAP_MAX: f64 = 64.0;
@@ -77,11 +75,6 @@ impl LanePlan {
     pub fn height(&self, gap: f64) -> f64 {
         let cracks = if self.follows_crack.contains(&true) { CRACKS } else { 0.0 };
         HEAD + gap * self.count() as f64 + cracks + FOOT
-    }
-
-    /// The height at which the diagram of this cluster reads well.
-    pub fn preferred_height(&self, cluster: &ClusterInfo) -> f64 {
-        self.height(if cluster.has_terms() { GAP_BARS } else { GAP_NOTES })
     }
 
     /// Spreads the lanes over a box, which grows if they do not fit. `margin` stays free after the

@@ -6,7 +6,7 @@ use crate::state::gallery::has_seen;
 use crate::state::model::Model;
 
 /// The time that the whole course takes, in minutes.
-pub const MINUTES: usize = 25;
+pub(crate) const MINUTES: usize = 25;
 
 #[derive(Clone, Copy)]
 pub struct Lesson {
@@ -39,28 +39,28 @@ impl Lesson {
         Lesson::at(self.index + 1)
     }
 
-    pub fn ends_part(self) -> bool {
+    pub(crate) fn ends_part(self) -> bool {
         self.part.lessons.last() == Some(&self.id)
     }
 }
 
 /// The first lesson that a reader has not finished.
-pub fn next_unseen(seen: &str) -> Option<Lesson> {
+pub(crate) fn next_unseen(seen: &str) -> Option<Lesson> {
     lessons().find(|lesson| !has_seen(seen, lesson.id))
 }
 
 /// The word among those of the stories seen that records the first pick in a lesson.
-pub fn record_of_pick(id: &str, is_right: bool) -> String {
+pub(crate) fn record_of_pick(id: &str, is_right: bool) -> String {
     format!("{}:{id}", if is_right { "right" } else { "wrong" })
 }
 
 /// Whether the first pick in a lesson was right; `None` if there was none.
-pub fn was_right(seen: &str, id: &str) -> Option<bool> {
+pub(crate) fn was_right(seen: &str, id: &str) -> Option<bool> {
     [true, false].into_iter().find(|is_right| has_seen(seen, &record_of_pick(id, *is_right)))
 }
 
 /// The number of predictions that were right, and the number that were made.
-pub fn score(seen: &str) -> (usize, usize) {
+pub(crate) fn score(seen: &str) -> (usize, usize) {
     let picks = Vec::from_iter(lessons().filter_map(|lesson| was_right(seen, lesson.id)));
     (picks.iter().filter(|is_right| **is_right).count(), picks.len())
 }

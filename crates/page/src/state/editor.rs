@@ -8,11 +8,11 @@ use splitbrain_script::error::ScriptError;
 /// The protocol whose only parameter is a script.
 pub const OWN: &str = "own";
 /// The name of the example that the editor starts with: the protocol's default script.
-pub const FIRST_SCRIPT: &str = OWN;
+pub(crate) const FIRST_SCRIPT: &str = OWN;
 /// The storage key of the editor's width.
 pub const WIDTH: &str = "editor-width";
 /// The storage key of whether long lines wrap.
-pub const WRAP: &str = "editor-wrap";
+pub(crate) const WRAP: &str = "editor-wrap";
 
 #[derive(Debug, Default)]
 pub struct EditorState {
@@ -83,7 +83,7 @@ pub enum EditorMsg {
 
 impl EditorMsg {
     /// Whether it may change the script or its run, and not only how they are shown.
-    pub fn is_edit(&self) -> bool {
+    pub(crate) fn is_edit(&self) -> bool {
         use EditorMsg::{LineAsked, LinePointed, LinesRead, Resized, ScriptToggled, WrapToggled};
         !matches!(
             self,
@@ -124,7 +124,7 @@ pub struct Draft {
 }
 
 impl Draft {
-    pub fn has_error(&self) -> bool {
+    pub(crate) fn has_error(&self) -> bool {
         !self.errors.is_empty()
     }
 

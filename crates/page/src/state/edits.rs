@@ -27,7 +27,7 @@ pub struct EditHistory {
 }
 
 impl EditHistory {
-    pub fn kind_aimed_at(&self, outcome: &FaultOutcome) -> Option<&'static str> {
+    pub(crate) fn kind_aimed_at(&self, outcome: &FaultOutcome) -> Option<&'static str> {
         let is_same = |timed: &TimedFault| (timed.at, &timed.fault) == (outcome.at, &outcome.fault);
         self.aimed_at.iter().find(|(timed, _)| is_same(timed)).map(|(_, kind)| *kind)
     }

@@ -10,7 +10,7 @@ use splitbrain_presentation::search_job::{
 
 /// The number of random continuations sampled from each moment, to find where a violation becomes
 /// inevitable.
-pub const FUTURES: u32 = 40;
+pub(crate) const FUTURES: u32 = 40;
 /// The most moments of a run from which continuations are sampled.
 pub const MOMENTS: u32 = 32;
 
@@ -47,7 +47,7 @@ const NO_FAULTS: &str = "";
 pub const ROUNDS: [&str; 5] =
     [NO_FAULTS, "timer=1", "crash=1", "crash=1,timer=2", "lose=1,timer=1"];
 /// The fault budget of each round of a script's automatic search. Scripts need more timer firings.
-pub const SCRIPT_ROUNDS: [&str; 7] = [
+pub(crate) const SCRIPT_ROUNDS: [&str; 7] = [
     NO_FAULTS,
     "timer=1",
     "timer=3",
@@ -84,7 +84,7 @@ impl Draft {
     }
 
     /// Whether the search was started from the script editor, which then shows its result.
-    pub fn is_of_script(&self) -> bool {
+    pub(crate) fn is_of_script(&self) -> bool {
         self.round.is_some() && self.rounds == SCRIPT_ROUNDS
     }
 }
@@ -121,7 +121,7 @@ pub struct Task {
 
 impl Explorer {
     /// Forgets the results, which belong to another scenario.
-    pub fn forget_results(&mut self) {
+    pub(crate) fn forget_results(&mut self) {
         self.task = None;
         self.strip = None;
     }
@@ -132,14 +132,14 @@ impl Explorer {
     }
 
     /// Whether the run on the page is the counterexample of a search from the script editor.
-    pub fn has_opened(&self) -> bool {
+    pub(crate) fn has_opened(&self) -> bool {
         let is_found = |task: &Task| task.has_found() && task.report.payload.is_some();
         self.draft.is_of_script() && self.task.as_ref().is_some_and(is_found)
     }
 }
 
 impl Task {
-    pub fn has_found(&self) -> bool {
+    pub(crate) fn has_found(&self) -> bool {
         self.report.outcome == Outcome::Found
     }
 
@@ -151,7 +151,7 @@ impl Task {
 /// The first moment from which a violation seems inevitable, and the moment before it. At that
 /// moment and all later ones, every sampled continuation violates a property and no safe schedule
 /// is known.
-pub fn inevitable_from(
+pub(crate) fn inevitable_from(
     strip: &[ViolationShare],
 ) -> Option<(ViolationShare, Option<ViolationShare>)> {
     let lost = |share: &ViolationShare| {

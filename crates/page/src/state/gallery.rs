@@ -7,7 +7,7 @@ pub const EXPERIMENTS: &str = "experiments";
 pub const INCIDENTS: &str = "incidents";
 pub const DESIGNS: &str = "bugs";
 pub const CHALLENGES: &str = "challenges";
-pub const EXERCISES: &str = "exercises";
+pub(crate) const EXERCISES: &str = "exercises";
 
 #[derive(Debug, Default)]
 pub struct GalleryState {
@@ -32,7 +32,7 @@ pub enum DemoMsg {
 }
 
 /// The section that an address names: empty for all stories, and `None` outside the gallery.
-pub fn section_of(address: &str) -> Option<&str> {
+pub(crate) fn section_of(address: &str) -> Option<&str> {
     match address {
         // People guess these from the links in the header.
         "stories" => Some(""),
@@ -42,15 +42,15 @@ pub fn section_of(address: &str) -> Option<&str> {
 }
 
 /// The id of a section of the gallery, which is also its address.
-pub fn section_id(section: &str) -> String {
+pub(crate) fn section_id(section: &str) -> String {
     format!("gallery.{section}")
 }
 
-pub fn section_address(section: &str) -> String {
+pub(crate) fn section_address(section: &str) -> String {
     format!("#{}", section_id(section))
 }
 
 /// Whether the story is among those of [`GalleryState::seen`].
-pub fn has_seen(seen: &str, id: &str) -> bool {
+pub(crate) fn has_seen(seen: &str, id: &str) -> bool {
     seen.split(' ').any(|known| known == id)
 }

@@ -103,7 +103,7 @@ impl ImportedTrace {
     }
 
     /// The hosts that have lanes, in their order.
-    pub fn shown_hosts(&self) -> Vec<String> {
+    pub(crate) fn shown_hosts(&self) -> Vec<String> {
         if self.lanes.is_empty() {
             self.report.usual_lanes(&self.whole)
         } else {

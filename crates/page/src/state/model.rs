@@ -272,14 +272,14 @@ impl Model {
 
     /// Detaches the open run from its saved draft and marks the run as unedited, so that the user's
     /// next change begins a new draft.
-    pub fn leave_draft(&mut self) {
+    pub(crate) fn leave_draft(&mut self) {
         self.drafts.open = None;
         self.drafts.unsaved = None;
         self.drafts.untouched = Some((self.generation, self.editor.changes));
     }
 
     /// Closes the menu of a node, a message or faults, and plays on if the run has paused for it.
-    pub fn close_menu(&mut self) {
+    pub(crate) fn close_menu(&mut self) {
         let was_open = self.selection.menu.take().is_some();
         if was_open && self.selection.has_paused_for_menu && !self.playback.is_held {
             self.playback.playing = true;
@@ -287,18 +287,18 @@ impl Model {
     }
 
     /// Whether the editor is open and shows the scenario's text, rather than the protocol's script.
-    pub fn shows_text(&self) -> bool {
+    pub(crate) fn shows_text(&self) -> bool {
         self.editor.shows_write && !self.editor.shows_protocol
     }
 
     /// Closes the editor (the Write mode), and sets whether playback waits at each note of a story.
-    pub fn show_run(&mut self, waits_at_notes: bool) {
+    pub(crate) fn show_run(&mut self, waits_at_notes: bool) {
         self.editor.shows_write = false;
         self.story.waits_at_notes = waits_at_notes;
     }
 
     /// Pauses playback and opens the editor (the Write mode) on the scenario's text.
-    pub fn show_text(&mut self) {
+    pub(crate) fn show_text(&mut self) {
         self.story.waits_at_notes = false;
         self.story.reading = None;
         self.editor.shows_write = true;
@@ -322,7 +322,7 @@ impl Model {
     }
 
     /// Returns where the focused run comes from, or `Scenario` if no run is open.
-    pub fn run_source(&self) -> RunSource {
+    pub(crate) fn run_source(&self) -> RunSource {
         self.run().map_or(RunSource::Scenario, |run| run.source)
     }
 
@@ -333,17 +333,17 @@ impl Model {
 
     /// Whether the page lists an imported trace's events in place of the cluster diagram, which
     /// would show nothing but the hosts' names.
-    pub fn lists_trace_events(&self) -> bool {
+    pub(crate) fn lists_trace_events(&self) -> bool {
         self.run_source() == RunSource::Trace && !self.options.hides("log")
     }
 
     /// Whether the run is the test of a real program.
-    pub fn has_test(&self) -> bool {
+    pub(crate) fn has_test(&self) -> bool {
         self.run_source() == RunSource::Test
     }
 
     /// Whether the test of a real program is open, even if it has not produced a run yet.
-    pub fn is_testing(&self) -> bool {
+    pub(crate) fn is_testing(&self) -> bool {
         self.place == Place::Code || self.has_test()
     }
 
@@ -358,7 +358,7 @@ impl Model {
     }
 
     /// Whether animations are reduced. The URL's option overrides the system's preference.
-    pub fn reduced_motion(&self) -> bool {
+    pub(crate) fn reduced_motion(&self) -> bool {
         self.options.reduced_motion.unwrap_or(self.settings.system.reduced_motion)
     }
 
@@ -380,18 +380,18 @@ impl Model {
     }
 
     /// Whether the page offers the tools that inject faults.
-    pub fn has_tools(&self) -> bool {
+    pub(crate) fn has_tools(&self) -> bool {
         self.editable() && !self.options.hides("tools") && !self.hidden().has(Sign::Tools)
     }
 
     /// Whether the story's current note and its challenge are shown. An imported run has no story.
     /// The URL option `hide=story` is ignored while playback waits at notes.
-    pub fn shows_story(&self) -> bool {
+    pub(crate) fn shows_story(&self) -> bool {
         !self.is_imported() && (self.story.waits_at_notes || !self.options.hides("story"))
     }
 
     /// Whether the user can inspect a node's state in the Details panel.
-    pub fn has_inspector(&self) -> bool {
+    pub(crate) fn has_inspector(&self) -> bool {
         let is_page = self.place == Place::Run && self.layer() == Layer::Full;
         is_page && !self.options.hides("state")
     }

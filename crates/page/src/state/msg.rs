@@ -34,7 +34,7 @@ use crate::state::story::{StoryMsg, WritingMsg};
 use crate::state::text_scenario::TextMsg;
 
 /// The pixels of a saved PNG or GIF for each CSS pixel, so that it is sharp in print and on slides.
-pub const PIXEL_RATIO: u32 = 2;
+pub(crate) const PIXEL_RATIO: u32 = 2;
 
 /// The name and the content of a file.
 pub type NamedFile = (String, Vec<u8>);
@@ -116,7 +116,7 @@ pub enum Msg {
 impl Msg {
     /// Whether the message opens a link or a file in place of what is shown. A module doesn't: it
     /// joins the test whose link may still be opening.
-    pub fn is_navigation(&self) -> bool {
+    pub(crate) fn is_navigation(&self) -> bool {
         let replaces = |bytes: &[u8]| binary_kind(bytes) != Some(BinaryKind::Module);
         match self {
             Msg::LinkArrived { .. } | Msg::LinkPasted { .. } | Msg::Draft(DraftMsg::Opened(_)) => {
@@ -129,7 +129,7 @@ impl Msg {
     }
 
     /// Whether this comes from a control that is neither a tool nor a part of playback.
-    pub fn puts_tool_away(&self) -> bool {
+    pub(crate) fn puts_tool_away(&self) -> bool {
         match self {
             Msg::Panel(PanelMsg::DropdownToggled { open }) => {
                 open.is_some_and(|it| it != Dropdown::Tools)
@@ -146,7 +146,7 @@ impl Msg {
     }
 
     /// Whether the reader pauses the run or places its playhead with this message.
-    pub fn steers_playback(&self) -> bool {
+    pub(crate) fn steers_playback(&self) -> bool {
         use PlaybackMsg::{FrameArrived, RestLeft, SpeedChanged};
         match self {
             Msg::Playback(FrameArrived { .. } | RestLeft | SpeedChanged { .. }) => false,

@@ -7,13 +7,13 @@ use splitbrain_presentation::pace::Pace;
 use splitbrain_sim::time::Time;
 
 /// The speeds to choose from, as multiples of the pace.
-pub const SPEEDS: [f64; 8] = [0.1, 0.25, 0.5, 1.0, 2.0, 4.0, 10.0, 50.0];
+pub(crate) const SPEEDS: [f64; 8] = [0.1, 0.25, 0.5, 1.0, 2.0, 4.0, 10.0, 50.0];
 pub const SPEED_NORMAL: usize = 3;
 /// How far an endless run is extended beyond the playhead, in simulated µs.
 const AHEAD_US: u64 = 2_000_000;
 /// The most real time that one frame advances playback by. The compositor moves the marks that far
 /// ahead, so a stall causes no jump.
-pub const FRAME_MS_MAX: f64 = 240.0;
+pub(crate) const FRAME_MS_MAX: f64 = 240.0;
 
 #[derive(Debug, Default)]
 pub struct Playback {
@@ -72,7 +72,7 @@ pub enum Endless {
 }
 
 /// The length that an endless run gets when its playhead is at `now`.
-pub fn ahead_of(now: Time) -> Time {
+pub(crate) fn ahead_of(now: Time) -> Time {
     Time((now + AHEAD_US).us().next_multiple_of(100_000))
 }
 
@@ -89,7 +89,7 @@ impl Playback {
     }
 
     /// Records a frame, and returns the real milliseconds by which play advances in it.
-    pub fn begin_frame(&mut self, now_ms: f64) -> f64 {
+    pub(crate) fn begin_frame(&mut self, now_ms: f64) -> f64 {
         let last_ms = self.frame_ms.replace(now_ms).unwrap_or(now_ms);
         (now_ms - last_ms).clamp(0.0, FRAME_MS_MAX)
     }

@@ -24,7 +24,7 @@ pub enum RingAct {
 
 pub const WEIGHT_MAX: u32 = 16;
 /// The longest key name. A request needs one more character, which names the operation.
-pub const KEY_LEN_MAX: usize = WORD_LEN_MAX - 1;
+pub(crate) const KEY_LEN_MAX: usize = WORD_LEN_MAX - 1;
 
 impl RingAct {
     /// The text of the request; `None` if the entry is not valid.
@@ -42,22 +42,22 @@ impl RingAct {
     }
 }
 
-pub fn leave_word() -> Option<RequestText> {
+pub(crate) fn leave_word() -> Option<RequestText> {
     RequestText::new("leave")
 }
 
-pub fn weight_word(weight: u32) -> Option<RequestText> {
+pub(crate) fn weight_word(weight: u32) -> Option<RequestText> {
     RequestText::new(&format!("w{weight}"))
 }
 
 /// The request to move a node's virtual node `number` (from 0) to the ring position `place`, of
 /// which the top 24 bits are encoded.
-pub fn move_word(number: u32, place: u32) -> Option<RequestText> {
+pub(crate) fn move_word(number: u32, place: u32) -> Option<RequestText> {
     RequestText::new(&format!("m{}x{:06x}", number + 1, place >> 8))
 }
 
 /// Whether the request changes the ring.
-pub fn changes_ring(word: RequestText) -> bool {
+pub(crate) fn changes_ring(word: RequestText) -> bool {
     let text = word.as_str();
     matches!(text, "join" | "leave") || text.starts_with(['w', 'm'])
 }

@@ -17,7 +17,7 @@ pub struct Settings {
 }
 
 impl Settings {
-    pub fn is_dark(&self) -> bool {
+    pub(crate) fn is_dark(&self) -> bool {
         match self.theme {
             Theme::Auto => self.system.dark,
             Theme::Dark => true,
@@ -26,7 +26,7 @@ impl Settings {
     }
 
     /// The theme that is drawn, with `auto` resolved.
-    pub fn shown_theme(&self) -> &'static str {
+    pub(crate) fn shown_theme(&self) -> &'static str {
         match self.theme {
             Theme::Contrast => "contrast",
             _ if self.is_dark() => "dark",
@@ -51,7 +51,7 @@ pub enum Layout {
 }
 
 impl Layout {
-    pub const fn of_width(width: f64) -> Layout {
+    pub(crate) const fn of_width(width: f64) -> Layout {
         if width >= 900.0 {
             Layout::Wide
         } else if width >= 640.0 {

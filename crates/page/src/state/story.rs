@@ -283,7 +283,7 @@ impl StoryState {
     }
 
     /// The note that has been begun, whether or not its form is open.
-    pub fn unfinished_note(&self) -> Option<&NoteDraft> {
+    pub(crate) fn unfinished_note(&self) -> Option<&NoteDraft> {
         self.writing.as_ref().or(self.closed_note.as_ref()).filter(|note| !note.text.is_empty())
     }
 
@@ -317,29 +317,29 @@ impl StoryState {
         self.leading().or(self.note)
     }
 
-    pub fn shown_note(&self) -> Option<&Note> {
+    pub(crate) fn shown_note(&self) -> Option<&Note> {
         self.notes().get(self.shown()?)
     }
 
     /// Whether the band has the note of an earlier scene. Where playback does not wait, a generated
     /// note is still being read.
-    pub fn is_note_faded(&self) -> bool {
+    pub(crate) fn is_note_faded(&self) -> bool {
         let is_read = self.note_now().is_some_and(|note| note.by_author || self.waits_at_notes);
         is_read && self.approach.is_some() && self.leading().is_none()
     }
 
     /// Whether the present note is the one that says how the run ends.
-    pub fn is_at_ending(&self) -> bool {
+    pub(crate) fn is_at_ending(&self) -> bool {
         self.has_ending_note && self.note.is_some_and(|note| note + 1 == self.notes().len())
     }
 
     /// Whether the answer is shown, or about to be, because a link or its reader has gone to it.
-    pub fn is_at_answer(&self) -> bool {
+    pub(crate) fn is_at_answer(&self) -> bool {
         self.answer_stage != AnswerStage::Away
     }
 
     /// Whether the answer stands in the note's place.
-    pub fn shows_answer(&self) -> bool {
+    pub(crate) fn shows_answer(&self) -> bool {
         let is_due = match self.answer_stage {
             AnswerStage::Away => self.is_at_ending(),
             AnswerStage::Awaited(_) => false,
@@ -349,12 +349,12 @@ impl StoryState {
     }
 
     /// Whether playback stands at a violation, or at a step of its explanation.
-    pub fn is_at_violation(&self) -> bool {
+    pub(crate) fn is_at_violation(&self) -> bool {
         matches!(self.violation, ViolationStage::Shown | ViolationStage::Explained(_))
     }
 
     /// The moment at which playback stops for the violation.
-    pub fn violation_stop(&self) -> Option<Moment> {
+    pub(crate) fn violation_stop(&self) -> Option<Moment> {
         if self.hides_violation {
             return None;
         }
@@ -365,7 +365,7 @@ impl StoryState {
     }
 
     /// Whether playback stands at a violation that its story intends, and tells with a note.
-    pub fn is_at_intended_violation(&self) -> bool {
+    pub(crate) fn is_at_intended_violation(&self) -> bool {
         self.violation == ViolationStage::Shown
             && self.waits_at_notes
             && !self.is_found
@@ -373,17 +373,17 @@ impl StoryState {
     }
 
     /// Whether the band has a violation or a step of its explanation, and not a note.
-    pub fn shows_violation_band(&self) -> bool {
+    pub(crate) fn shows_violation_band(&self) -> bool {
         self.is_at_violation() && !self.is_at_intended_violation()
     }
 
     /// The prediction whose question is the note with this index.
-    pub fn prediction_of(&self, note: usize) -> Option<&Asked> {
+    pub(crate) fn prediction_of(&self, note: usize) -> Option<&Asked> {
         self.predictions.iter().find(|asked| asked.note == note)
     }
 
     /// The question that the present note answers.
-    pub fn question_before(&self) -> Option<&Note> {
+    pub(crate) fn question_before(&self) -> Option<&Note> {
         let question = self.notes().get(self.shown()?.checked_sub(1)?)?;
         let is_same_instant = question.moment.time == self.shown_note()?.moment.time;
         (is_same_instant && question.is_question()).then_some(question)
@@ -396,7 +396,7 @@ impl StoryState {
     }
 
     /// The last event of the instant that the question at the playhead asks about.
-    pub fn asked_event(&self, playhead: Moment) -> Option<u32> {
+    pub(crate) fn asked_event(&self, playhead: Moment) -> Option<u32> {
         let question = self.note_now().filter(|note| self.waits_at_notes && note.is_question())?;
         let answer = self.notes().get(self.note? + 1)?.moment;
         let is_open = question.moment == playhead && answer > playhead;
@@ -404,7 +404,7 @@ impl StoryState {
     }
 
     /// The most informative time for a still picture of the run that is told.
-    pub fn telling_time(&self, player: &SharedPlayer, scenario: &Scenario) -> Option<Time> {
+    pub(crate) fn telling_time(&self, player: &SharedPlayer, scenario: &Scenario) -> Option<Time> {
         splitbrain_render::story::telling_time(&self.narration, &**player.borrow(), Some(scenario))
     }
 
@@ -420,7 +420,7 @@ impl StoryState {
     }
 
     /// Whether the reader has asked for playback without skips and stops.
-    pub fn is_in_plain_time(&self) -> bool {
+    pub(crate) fn is_in_plain_time(&self) -> bool {
         self.has_constant_speed && !self.waits_at_notes
     }
 
@@ -532,7 +532,7 @@ pub enum WritingMsg {
 
 /// The text of the note under the picture: the draft being written, a violation with its reason, or
 /// the current note after the question that it answers.
-pub fn text_in_band(story: &StoryState) -> LocalizedText {
+pub(crate) fn text_in_band(story: &StoryState) -> LocalizedText {
     if let Some(draft) = &story.writing {
         return LocalizedText::same(&draft.text);
     }

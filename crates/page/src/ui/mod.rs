@@ -5,5 +5,5 @@ pub(crate) mod controls;
 pub(crate) mod derived;
 pub(crate) mod glossary;
 pub(crate) mod input_method;
-pub mod platform;
+pub(crate) mod platform;
 pub mod strings;

@@ -47,7 +47,7 @@ impl Memory {
     /// The memory after a step. A finished count stays until its slot gets another item, an earlier
     /// slot begins a count, or the node enters another term or role. Only the count that has won a
     /// role stays with it.
-    pub fn after_step(&self, step: NodeEvent) -> Memory {
+    pub(crate) fn after_step(&self, step: NodeEvent) -> Memory {
         let position = |place: Place| step.slots.slots.iter().position(|it| it.rank == place.rank);
         let mut items: Vec<Remembered> = Vec::new();
         let mut first_begun = None;
@@ -81,7 +81,7 @@ impl Memory {
     }
 
     /// The memory after a crash, given the node just before it and the messages that it never sent.
-    pub fn after_crash(
+    pub(crate) fn after_crash(
         &self,
         (node, event): (NodeId, u32),
         before: Shown,

@@ -132,7 +132,7 @@ impl DescribedNode {
     }
 
     /// Adds a slot before the others, and moves the node to the right column.
-    pub fn prepend_slot(&mut self, slot: Slot) {
+    pub(crate) fn prepend_slot(&mut self, slot: Slot) {
         let slots = Rc::make_mut(&mut self.slots);
         slots.is_left = Some(false);
         slots.slots.insert(0, slot);

@@ -98,7 +98,7 @@ impl Value<dyn DynValue> {
 }
 
 impl Value<dyn DynDisplay> {
-    pub fn displayable(value: impl StateValue + Display) -> Value<dyn DynDisplay> {
+    pub(crate) fn displayable(value: impl StateValue + Display) -> Value<dyn DynDisplay> {
         Value(Rc::new(value))
     }
 }

@@ -13,7 +13,7 @@ use crate::player::{ClusterNode, EventCategory, EventView, MessageView, Player};
 use crate::writer_names::{named_cluster, with_names};
 
 /// The longest diagram that Mermaid draws, in UTF-16 units: the default of `maxTextSize`.
-pub const LENGTH_MAX: usize = 50_000;
+pub(crate) const LENGTH_MAX: usize = 50_000;
 /// The background of a violation's note, legible on light and on dark pages.
 const RED: &str = "rgb(229, 115, 115)";
 

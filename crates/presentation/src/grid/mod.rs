@@ -17,7 +17,7 @@ use crate::player::{ClusterInfo, Moment, Player};
 use crate::roles::NodeRole;
 
 /// A cluster with more nodes than this is drawn as a grid.
-pub const GRAPH_NODES_MAX: usize = 25;
+pub(crate) const GRAPH_NODES_MAX: usize = 25;
 
 /// Whether a cluster is drawn as a grid. An imported trace is not: its names don't fit into cells.
 pub fn has_grid(cluster: &ClusterInfo) -> bool {

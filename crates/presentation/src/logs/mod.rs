@@ -155,7 +155,7 @@ impl Logs {
     }
 
     /// The command committed at an index; `None` if there is none, or if the index is folded.
-    pub fn committed_at(&self, index: u32) -> Option<&str> {
+    pub(crate) fn committed_at(&self, index: u32) -> Option<&str> {
         let position = index.checked_sub(self.folded() + 1)?;
         self.commands.get(position as usize).map(String::as_str)
     }

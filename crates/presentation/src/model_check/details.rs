@@ -109,7 +109,7 @@ impl Explanation {
 }
 
 /// Whether a search has ended without a verdict because there were too many states.
-pub fn is_at_limit(verdict: Verdict) -> bool {
+pub(crate) fn is_at_limit(verdict: Verdict) -> bool {
     use Unchecked::{Diverges, MemoryLimit, StateLimit, TimeLimit};
     matches!(verdict, Verdict::NotChecked(StateLimit | MemoryLimit | TimeLimit | Diverges))
 }

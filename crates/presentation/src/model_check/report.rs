@@ -156,7 +156,7 @@ impl CheckReport {
     }
 
     /// Whether some run violates an invariant or misses a goal.
-    pub fn has_counterexample(&self) -> bool {
+    pub(crate) fn has_counterexample(&self) -> bool {
         let mut claims =
             self.properties.iter().filter(|it| it.expectation != Expectation::Sometimes);
         claims.any(|result| result.verdict == Verdict::Violated)

@@ -159,7 +159,7 @@ pub(crate) fn tell_run_with(
 
 /// Generates notes from the run's events, starting at the event `first`. The events in `important`
 /// always get a note.
-pub fn own_notes(player: &dyn Player, first: u32, important: &[u32]) -> Vec<Note> {
+pub(crate) fn own_notes(player: &dyn Player, first: u32, important: &[u32]) -> Vec<Note> {
     let highlights = Highlights::of(player);
     let mut notes = highlights.notes(first, None);
     for event in important.iter().filter(|event| **event >= first) {

@@ -4,7 +4,6 @@ use std::borrow::Cow;
 use std::ops::{Range, RangeInclusive};
 
 use splitbrain_base::lang::{Lang, LocalizedText, StaticText};
-use splitbrain_sim::params::ParamKind;
 use splitbrain_sim::protocol::NodeId;
 use splitbrain_sim::time::Time;
 
@@ -12,7 +11,8 @@ use crate::allowance::Allowance;
 use crate::identity::EventIdentity;
 use crate::localized;
 use crate::narration::highlights::{fault_sentence, request_sentence};
-use crate::narration::words::{self, joined, name, names};
+use crate::narration::words;
+use crate::narration::words::{name, names};
 use crate::narration::{first_difference, first_differing_finding, time_of};
 use crate::player::{EventCategory, EventView, MessageView, Moment, ParamText, Player};
 use crate::remark::plain_answer;
@@ -270,20 +270,8 @@ fn is_same_place(event: &Event, other: &Event) -> bool {
     event.en.node == other.en.node && event.identity.cause == other.identity.cause
 }
 
-/// Describes the event at `difference`, and what would have happened there with `rule` kept. The
-/// flag is set if the text names its own time, because the rule would have taken effect earlier.
-pub fn told_with_rule(
-    player: &dyn Player,
-    fixed_run: &dyn Player,
-    difference: Difference,
-    rule: &ParamText,
-) -> Option<(LocalizedText, bool)> {
-    let RuleEffect { event, with_rule, names_time } =
-        rule_effect(player, fixed_run, difference, rule)?;
-    Some((joined(&event, &with_rule), names_time))
-}
-
-/// The two parts of [`told_with_rule`], each in whole sentences.
+/// The event at which a broken rule first matters, and what would have happened there with the rule
+/// kept, each in whole sentences.
 pub(super) struct RuleEffect {
     /// What happens; empty if that shows nothing of the rule.
     pub event: LocalizedText,
@@ -392,16 +380,6 @@ fn finding_with_rule(
         |(event, finding): &(u32, u64)| *event == at.other && !here.contains(&(at.event, *finding));
     let index = fixed_run.words().finding_identities().iter().position(is_new)?;
     fixed_run.words().findings().into_iter().nth(index).map(|(_, text)| text)
-}
-
-/// The title of a rule, followed by its default size if the rule is a quorum.
-pub fn rule_name(rule: &ParamText) -> LocalizedText {
-    let size = rule.words(rule.spec.default);
-    let is_quorum = matches!(rule.spec.kind, ParamKind::Quorum { .. });
-    match size {
-        Some(size) if is_quorum => localized!("{}: {}", "{}：{}", rule.title, size),
-        _ => LocalizedText::new(rule.title.en, rule.title.zh),
-    }
 }
 
 /// Describes an event and its node's actions, preferring those that are not in `others`.

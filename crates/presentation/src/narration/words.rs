@@ -33,7 +33,7 @@ pub fn names(cluster: &ClusterInfo, nodes: &[NodeId]) -> LocalizedText {
 
 /// The text with a capital first letter, unless it begins with a name from the run: `x = 1`,
 /// `key1`, `votes.len`.
-pub fn sentence_case(text: &str) -> String {
+pub(crate) fn sentence_case(text: &str) -> String {
     let (word, rest) = text.split_once(' ').unwrap_or((text, ""));
     let is_name = word.contains(|letter: char| letter.is_ascii_digit() || "=._(".contains(letter))
         || rest.starts_with('=');
@@ -71,7 +71,7 @@ pub fn clock_ms(time: Time) -> u64 {
 }
 
 /// For instance "At 528 ms: S1 commits entry 2."
-pub fn at_time(time: Time, text: &LocalizedText) -> LocalizedText {
+pub(crate) fn at_time(time: Time, text: &LocalizedText) -> LocalizedText {
     let ms = clock_ms(time);
     localized!("At {ms} ms: {}", "{ms} ms 时，{}", text)
 }

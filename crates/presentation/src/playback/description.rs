@@ -118,23 +118,19 @@ impl<P: ProtocolView> Playback<P> {
         let in_flight = at.and_then(|at| {
             self.run.with_state_at(at.applied, |sim, _| {
                 let (_, flight) = sim.flights().find(|(flying, _)| *flying == id)?;
-                Some(self.show(&flight.envelope.message, record.to))
+                Some(self.show(&flight.envelope.message))
             })
         });
-        Some(in_flight.unwrap_or_else(|| self.show(&record.message, record.to)))
+        Some(in_flight.unwrap_or_else(|| self.show(&record.message)))
     }
 
-    fn show(&self, message: &P::Message, to: NodeId) -> ShownMessage {
+    fn show(&self, message: &P::Message) -> ShownMessage {
         let protocol = self.protocol();
         let term = || protocol.log_view().log_message(message).term().map(Tint::Term);
         let work = || protocol.cost_view().work(Attribution::Message(message)).map(Tint::Name);
         let shown = protocol.show_message(message, self.naming());
-        let tint = match shown.tint() {
-            _ if shown.is_receivers => Tint::Owner(self.original(to)),
-            Some(tint) => tint.clone(),
-            None => term().or_else(work).unwrap_or_default(),
-        };
-        shown.tinted(tint)
+        let tint = shown.tint().cloned().or_else(term).or_else(work);
+        shown.tinted(tint.unwrap_or_default())
     }
 
     /// The tint of a message; `None` if it has not been sent.

@@ -18,8 +18,6 @@ pub struct ShownMessage {
     /// Whether the payload makes sense after the name of the message's kind.
     is_value: bool,
     tint: Option<Tint>,
-    /// Whether it has the colour of its receiver, as the owner of the keys that it carries.
-    pub(crate) is_receivers: bool,
     report: Option<Report>,
     /// Whether it belongs to a bulk transfer of stored data.
     is_bulk: bool,
@@ -41,7 +39,6 @@ impl ShownMessage {
             payload: None,
             is_value: false,
             tint: None,
-            is_receivers: false,
             report: None,
             is_bulk: false,
             is_bookkeeping: false,
@@ -62,7 +59,7 @@ impl ShownMessage {
     }
 
     /// Appends a field, which a picture leaves out when room is short.
-    pub fn with_field(self, field: &dyn Display) -> ShownMessage {
+    pub(crate) fn with_field(self, field: &dyn Display) -> ShownMessage {
         ShownMessage { label: self.label.with(field), ..self }
     }
 
@@ -106,12 +103,6 @@ impl ShownMessage {
     /// Sets its colour. The default is its term in a replicated log, or else its unit of work.
     pub fn tinted(self, tint: Tint) -> ShownMessage {
         ShownMessage { tint: Some(tint), ..self }
-    }
-
-    /// Gives it the colour of its receiver, as the [owner](Tint::Owner) of the keys that it
-    /// carries.
-    pub fn tinted_by_receiver(self) -> ShownMessage {
-        ShownMessage { is_receivers: true, ..self }
     }
 
     /// Says that it is a reply which fills a socket of its receiver's [`Count`](super::Count).

@@ -12,8 +12,8 @@ use crate::narration::own_notes;
 use crate::narration::words::{property_name, sentence};
 use crate::player::{ClusterInfo, ParamText, Player, ViolationView};
 
-pub const IN_EVERY_SCHEDULE: StaticText = FOUND;
-pub const WITH_CLOCKS: StaticText = StaticText::new(
+pub(crate) const IN_EVERY_SCHEDULE: StaticText = FOUND;
+pub(crate) const WITH_CLOCKS: StaticText = StaticText::new(
     "Found in a random run with running clocks. Unnecessary faults were removed.",
     "在时钟正常走动的随机运行中找到，已去掉多余的故障。",
 );

@@ -100,7 +100,7 @@ impl Value {
         }
     }
 
-    pub fn boolean(&self) -> Result<bool> {
+    pub(crate) fn boolean(&self) -> Result<bool> {
         let Data::Boolean(flag) = self.data else { return Err(self.expected("true or false")) };
         Ok(flag)
     }
@@ -139,7 +139,7 @@ impl Value {
     }
 
     /// Returns the table without a key that only earlier versions read. Forks may still have it.
-    pub fn without_retired(&self, key: &str) -> Result<Value> {
+    pub(crate) fn without_retired(&self, key: &str) -> Result<Value> {
         let items = self.table()?.iter().filter(|item| item.key != key).cloned().collect();
         Ok(Value { data: Data::Table(items), ..self.clone() })
     }

@@ -135,7 +135,7 @@ impl InSync {
     }
 
     /// The next version, with these servers.
-    pub fn changed_to(&self, servers: impl IntoIterator<Item = ServerId>) -> InSync {
+    pub(crate) fn changed_to(&self, servers: impl IntoIterator<Item = ServerId>) -> InSync {
         let mut servers: Vec<ServerId> = servers.into_iter().collect();
         servers.sort_unstable();
         servers.dedup();

@@ -124,11 +124,11 @@ impl PrimaryBackup {
         Roles { clients: self.clients, servers: self.servers }
     }
 
-    pub fn client_ids(&self) -> impl Iterator<Item = NodeId> + use<> {
+    pub(crate) fn client_ids(&self) -> impl Iterator<Item = NodeId> + use<> {
         (0..self.clients).map(NodeId)
     }
 
-    pub fn server_ids(&self) -> impl Iterator<Item = ServerId> + use<> {
+    pub(crate) fn server_ids(&self) -> impl Iterator<Item = ServerId> + use<> {
         (0..self.servers).map(ServerId)
     }
 
@@ -151,14 +151,14 @@ impl PrimaryBackup {
     }
 
     /// The servers in sync at the beginning.
-    pub fn first_in_sync(&self) -> InSync {
+    pub(crate) fn first_in_sync(&self) -> InSync {
         let waits_for_all = self.acknowledge == Acknowledge::All;
         let servers = if waits_for_all { self.server_ids().collect() } else { Vec::new() };
         InSync { version: 0, servers }
     }
 
     /// Whether any server may answer, and not the primary alone.
-    pub fn may_read_anywhere(&self, action: Action) -> bool {
+    pub(crate) fn may_read_anywhere(&self, action: Action) -> bool {
         self.reads == Reads::Any && matches!(action, Action::Read(_))
     }
 }

@@ -97,7 +97,7 @@ impl Monitor {
     }
 
     /// The primary is silent, or too few servers have reported.
-    pub fn on_patience(&mut self, backup: &PrimaryBackup, fx: &mut Effects<PrimaryBackup>) {
+    pub(crate) fn on_patience(&mut self, backup: &PrimaryBackup, fx: &mut Effects<PrimaryBackup>) {
         if self.reports.is_none() {
             fx.note(Note::Suspects(self.primary));
             self.term = self.term.saturating_add(1);

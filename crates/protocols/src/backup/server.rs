@@ -270,13 +270,13 @@ impl Server {
     }
 
     /// Rule 4: the primary has heard nothing from the monitor for too long.
-    pub fn on_lease_end(&self, backup: &PrimaryBackup, fx: &mut Effects<PrimaryBackup>) {
+    pub(crate) fn on_lease_end(&self, backup: &PrimaryBackup, fx: &mut Effects<PrimaryBackup>) {
         if self.primary.as_ref().is_some_and(|primary| !primary.has_lease(backup, fx)) {
             fx.note(Note::LosesLease);
         }
     }
 
-    pub fn on_heartbeat(
+    pub(crate) fn on_heartbeat(
         &mut self,
         backup: &PrimaryBackup,
         me: NodeId,

@@ -151,7 +151,7 @@ impl Master {
     }
 
     /// A server was silent for too long. The last one that has everything stays in the chain.
-    pub fn on_patience(
+    pub(crate) fn on_patience(
         &mut self,
         protocol: &ChainReplication,
         server: ServerId,

@@ -99,11 +99,11 @@ impl ChainReplication {
         Roles { clients: self.clients, servers: self.servers }
     }
 
-    pub fn client_ids(&self) -> impl Iterator<Item = NodeId> + use<> {
+    pub(crate) fn client_ids(&self) -> impl Iterator<Item = NodeId> + use<> {
         (0..self.clients).map(NodeId)
     }
 
-    pub fn server_ids(&self) -> impl Iterator<Item = ServerId> + use<> {
+    pub(crate) fn server_ids(&self) -> impl Iterator<Item = ServerId> + use<> {
         (0..self.servers).map(ServerId)
     }
 
@@ -120,12 +120,12 @@ impl ChainReplication {
     }
 
     /// The chain at the beginning.
-    pub fn first_chain(&self) -> Chain {
+    pub(crate) fn first_chain(&self) -> Chain {
         Chain::of(self.server_ids())
     }
 
     /// Whether any server may answer, and not the tail alone.
-    pub fn may_read_anywhere(&self, action: Action) -> bool {
+    pub(crate) fn may_read_anywhere(&self, action: Action) -> bool {
         self.reads != Reads::Tail && matches!(action, Action::Read(_))
     }
 }

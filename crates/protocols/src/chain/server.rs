@@ -126,11 +126,11 @@ impl Server {
         }
     }
 
-    pub fn is_head(&self) -> bool {
+    pub(crate) fn is_head(&self) -> bool {
         self.chain.head() == Some(self.id)
     }
 
-    pub fn is_tail(&self) -> bool {
+    pub(crate) fn is_tail(&self) -> bool {
         self.chain.tail() == Some(self.id)
     }
 
@@ -309,7 +309,7 @@ impl Server {
     }
 
     /// Passes on again what should have been acknowledged by now.
-    pub fn on_heartbeat(
+    pub(crate) fn on_heartbeat(
         &mut self,
         protocol: &ChainReplication,
         fx: &mut Effects<ChainReplication>,

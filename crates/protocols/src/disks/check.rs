@@ -53,7 +53,7 @@ impl Check {
         }
     }
 
-    pub fn is_check_bit(self, position: u32) -> bool {
+    pub(crate) fn is_check_bit(self, position: u32) -> bool {
         if self == Check::Secded { Secded::is_check_bit(position) } else { position >= 8 }
     }
 

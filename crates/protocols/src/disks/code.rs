@@ -28,7 +28,7 @@ pub struct Code {
 pub type Shards = Vec<u8>;
 
 impl Code {
-    pub fn shard_count(self) -> u8 {
+    pub(crate) fn shard_count(self) -> u8 {
         self.k + self.m
     }
 

@@ -61,7 +61,7 @@ impl Disk {
     }
 
     /// Asks for a rebuild until there has been one.
-    pub fn report_if_empty(self, fx: &mut Effects<Disks>) {
+    pub(crate) fn report_if_empty(self, fx: &mut Effects<Disks>) {
         if self.word.is_none() {
             fx.send(CONTROLLER, Message::Empty);
             fx.set_timer(Timer::Poll, Span::exactly(POLL_US));

@@ -32,7 +32,7 @@ pub fn inverse(a: u8) -> Option<u8> {
 }
 
 /// Evaluates a polynomial whose constant coefficient comes first.
-pub fn evaluate(coefficients: &[u8], x: u8) -> u8 {
+pub(crate) fn evaluate(coefficients: &[u8], x: u8) -> u8 {
     coefficients.iter().rev().fold(0, |y, coefficient| mul(y, x) ^ coefficient)
 }
 

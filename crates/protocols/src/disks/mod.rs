@@ -50,11 +50,11 @@ pub use self::observer::{Finding, Observer};
 use crate::view::phrases::{PhrasedState, Phrases};
 
 /// No read returns a wrong value, and no repair or write is based on one. An error is allowed.
-pub const INTACT: Property = Property::safety("Intact");
+pub(crate) const INTACT: Property = Property::safety("Intact");
 /// At least k shards are intact.
 pub const DURABLE: Property = Property::safety("Durable");
 /// Fewer than k disks learn nothing about the secrets.
-pub const SECRET: Property = Property::safety("Secret");
+pub(crate) const SECRET: Property = Property::safety("Secret");
 /// Every request gets a response.
 pub const PROGRESS: Property = Property::liveness("Progress");
 

@@ -13,7 +13,7 @@ pub struct Secded {
 
 impl Secded {
     /// Whether a position holds a check bit rather than data.
-    pub fn is_check_bit(position: u32) -> bool {
+    pub(crate) fn is_check_bit(position: u32) -> bool {
         position.count_ones() <= 1
     }
 
@@ -51,7 +51,7 @@ impl Secded {
 }
 
 /// The XOR of the positions of all set bits. After one flip, it is the position of that bit.
-pub fn syndrome(word: u128) -> u32 {
+pub(crate) fn syndrome(word: u128) -> u32 {
     let positions = 0..u128::BITS - word.leading_zeros();
     positions.filter(|position| word >> position & 1 == 1).fold(0, |sum, position| sum ^ position)
 }

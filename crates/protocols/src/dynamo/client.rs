@@ -87,7 +87,7 @@ impl Client {
         fx.set_timer(Timer::Retry, Span::exactly(dynamo.retry_us()));
     }
 
-    pub fn ask_next_home(&mut self, dynamo: &Dynamo, fx: &mut Fx) {
+    pub(crate) fn ask_next_home(&mut self, dynamo: &Dynamo, fx: &mut Fx) {
         self.coordinator = ServerId((self.coordinator.0 + 1) % dynamo.homes);
         self.ask(dynamo, fx);
     }

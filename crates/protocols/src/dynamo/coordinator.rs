@@ -162,7 +162,7 @@ impl Server {
 
     /// Rule 3: the next spare servers stand in for silent ones. A put does so even if it has its
     /// quorum, to have N copies.
-    pub fn ask_spares(&mut self, dynamo: &Dynamo, call: Call, fx: &mut Fx) {
+    pub(crate) fn ask_spares(&mut self, dynamo: &Dynamo, call: Call, fx: &mut Fx) {
         let Ok(index) = self.find_task(call) else { return };
         let task = &self.tasks[index];
         let last = task.asked.iter().max().copied();

@@ -92,11 +92,11 @@ const PARAMS: [ParamSpec; 9] = [
 ];
 
 impl Dynamo {
-    pub fn client_ids(&self) -> impl Iterator<Item = NodeId> + use<> {
+    pub(crate) fn client_ids(&self) -> impl Iterator<Item = NodeId> + use<> {
         (0..self.clients).map(NodeId)
     }
 
-    pub fn home_ids(&self) -> impl Iterator<Item = ServerId> + use<> {
+    pub(crate) fn home_ids(&self) -> impl Iterator<Item = ServerId> + use<> {
         (0..self.homes).map(ServerId)
     }
 

@@ -100,7 +100,7 @@ impl Server {
     }
 
     /// Rule 3: a spare server offers each home what it keeps for it, until the home has taken it.
-    pub fn hand_off(&self, dynamo: &Dynamo, fx: &mut Fx) {
+    pub(crate) fn hand_off(&self, dynamo: &Dynamo, fx: &mut Fx) {
         for ((home, key), siblings) in &self.copies {
             fx.send(dynamo.node_of(*home), Message::Handoff(*key, siblings.clone()));
         }

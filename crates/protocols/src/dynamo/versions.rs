@@ -81,7 +81,7 @@ impl Siblings {
         }
     }
 
-    pub fn add_all(&mut self, dynamo: &Dynamo, others: &Siblings) {
+    pub(crate) fn add_all(&mut self, dynamo: &Dynamo, others: &Siblings) {
         others.iter().for_each(|version| self.add(dynamo, *version));
     }
 

@@ -68,7 +68,10 @@ fn by_modulo(members: &Members, slot: u32) -> Option<NodeId> {
 
 /// Returns the arcs whose owner differs between two placements, each as its first position, last
 /// position, old owner and new owner.
-pub fn moved_parts(before: &Placement, after: &Placement) -> Vec<(u32, u32, NodeId, NodeId)> {
+pub(crate) fn moved_parts(
+    before: &Placement,
+    after: &Placement,
+) -> Vec<(u32, u32, NodeId, NodeId)> {
     let mut parts = Vec::new();
     let (mut low, mut i, mut j) = (0_u32, 0, 0);
     while let (Some((old_end, from)), Some((new_end, to))) = (before.part(i), after.part(j)) {

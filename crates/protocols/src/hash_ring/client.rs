@@ -28,7 +28,7 @@ const ANSWERS_KEPT: usize = 16;
 
 impl State {
     /// Returns the most recent unanswered request that this node has received from a client.
-    pub fn latest_ask(&self) -> Option<Ask> {
+    pub(crate) fn latest_ask(&self) -> Option<Ask> {
         self.asks.last().map(|asked| asked.ask)
     }
 
@@ -164,7 +164,7 @@ impl State {
 
     /// Handles a get: answers it if this node holds the key's arc, and otherwise forwards it, at
     /// most once, to a node that probably does (rule 5).
-    pub fn on_get(
+    pub(crate) fn on_get(
         &mut self,
         ring: &HashRing,
         me: NodeId,
@@ -217,14 +217,19 @@ impl State {
     }
 
     /// Tells the client that its put succeeded, unless this node has already answered it.
-    pub fn on_stored(&mut self, ask: Ask, version: Version, fx: &mut Effects<HashRing>) {
+    pub(crate) fn on_stored(&mut self, ask: Ask, version: Version, fx: &mut Effects<HashRing>) {
         if self.remove_request(ask) {
             self.reply_to_client(Answer::Stored { ask, version }, fx);
         }
     }
 
     /// Gives the client the result of its get, unless this node has already answered it.
-    pub fn on_found(&mut self, ask: Ask, version: Option<Version>, fx: &mut Effects<HashRing>) {
+    pub(crate) fn on_found(
+        &mut self,
+        ask: Ask,
+        version: Option<Version>,
+        fx: &mut Effects<HashRing>,
+    ) {
         if self.remove_request(ask) {
             self.reply_to_client(Answer::Found { ask, version }, fx);
         }

@@ -26,7 +26,7 @@ impl Hash for MembershipHistory {
 impl MembershipHistory {
     /// Replaces this history with `other` if that is longer, or equally long and greater. All nodes
     /// that have seen both histories thus choose the same one.
-    pub fn or_other(&mut self, other: &MembershipHistory) {
+    pub(crate) fn or_other(&mut self, other: &MembershipHistory) {
         if (self.0.len(), &*self) < (other.0.len(), other) {
             *self = other.clone();
         }
@@ -48,7 +48,7 @@ impl MembershipHistory {
 
     /// Whether this history differs from `other` only by nodes in `changed`, each of which joined
     /// or left once. If not, changes were reordered, and AnchorHash may move any key.
-    pub fn goes_on_from(&self, other: &MembershipHistory, changed: &[NodeId]) -> bool {
+    pub(crate) fn goes_on_from(&self, other: &MembershipHistory, changed: &[NodeId]) -> bool {
         let same = self.0.iter().zip(&other.0).take_while(|(a, b)| a == b).count();
         let between = [&self.0[same..], &other.0[same..]].concat();
         let is_once = |node: &NodeId| between.iter().filter(|one| *one == node).count() == 1;
@@ -62,7 +62,7 @@ impl HashRing {
     }
 
     /// Returns the membership after each change in `past`.
-    pub fn memberships(&self, past: &MembershipHistory) -> Vec<Members> {
+    pub(crate) fn memberships(&self, past: &MembershipHistory) -> Vec<Members> {
         let mut members = self.first_members();
         let mut list = Vec::with_capacity(past.0.len());
         for node in &past.0 {
@@ -74,7 +74,7 @@ impl HashRing {
 
     /// Extends `past` so that it ends in `members`, by appending the missing joins and then the
     /// missing leaves. The join of the node `but` is left out. Only AnchorHash extends its history.
-    pub fn past_up_to(
+    pub(crate) fn past_up_to(
         &self,
         past: &MembershipHistory,
         members: &Members,
@@ -99,7 +99,11 @@ impl HashRing {
 
     /// Returns the history from which the placement table for `members` is built: the gossiped
     /// history `told`, extended to end in `members` and then shortened.
-    pub fn past_of_table(&self, told: &MembershipHistory, members: &Members) -> MembershipHistory {
+    pub(crate) fn past_of_table(
+        &self,
+        told: &MembershipHistory,
+        members: &Members,
+    ) -> MembershipHistory {
         self.past_up_to(told, members, None).shortest()
     }
 }

@@ -70,7 +70,7 @@ impl Entry {
     }
 
     /// Whether the node has joined and has not left voluntarily. It may be down.
-    pub fn was_member(&self) -> bool {
+    pub(crate) fn was_member(&self) -> bool {
         !matches!(self.status, Status::Out | Status::Left)
     }
 
@@ -109,7 +109,7 @@ impl fmt::Display for Entry {
 
 impl HashRing {
     /// Returns the initial entry of `node`, which all nodes know from the start.
-    pub fn first_entry(&self, node: NodeId) -> Entry {
+    pub(crate) fn first_entry(&self, node: NodeId) -> Entry {
         let status = if node.0 < self.members { Status::Up } else { Status::Out };
         Entry { incarnation: 0, status, weight: 1, moved: Moved::default() }
     }
@@ -123,7 +123,7 @@ impl HashRing {
     }
 
     /// Returns the nodes that are on the ring according to `view`.
-    pub fn members_in(&self, view: &Delta) -> Members {
+    pub(crate) fn members_in(&self, view: &Delta) -> Members {
         let all = (0..self.count()).map(|id| (NodeId(id), self.entry(view, NodeId(id))));
         let members = all.filter(|(_, entry)| entry.is_member());
         members
@@ -131,7 +131,7 @@ impl HashRing {
             .collect()
     }
 
-    pub fn set_entry(&self, view: &mut Delta, node: NodeId, entry: Entry) {
+    pub(crate) fn set_entry(&self, view: &mut Delta, node: NodeId, entry: Entry) {
         match view.binary_search_by_key(&node, |(id, _)| *id) {
             Ok(index) => view[index].1 = entry,
             Err(index) => view.insert(index, (node, entry)),
@@ -147,7 +147,7 @@ impl State {
 
     /// Changes the node's own status, weight and moved virtual nodes, and gossips the change under
     /// a new incarnation.
-    pub fn change_own(
+    pub(crate) fn change_own(
         &mut self,
         ring: &HashRing,
         me: NodeId,

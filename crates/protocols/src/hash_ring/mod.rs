@@ -83,7 +83,7 @@
 //!
 //! The caveats are in `protocol.toml`.
 
-pub mod arcs;
+pub(crate) mod arcs;
 mod before;
 mod bounded_loads;
 pub mod change;

@@ -43,10 +43,10 @@ use crate::hash_ring::table::{Placement, RingMember};
 use crate::hash_ring::{Asked, HashRing, State, name};
 use crate::incremental::{Incremental, Uncompared};
 
-pub const OWNERSHIP: Property = Property::safety("Ownership");
+pub(crate) const OWNERSHIP: Property = Property::safety("Ownership");
 pub const MONOTONE: Property = Property::safety("Monotone");
 pub const DISTINCT: Property = Property::safety("Distinct");
-pub const BALANCE: Property = Property::safety("Balance");
+pub(crate) const BALANCE: Property = Property::safety("Balance");
 pub const DURABILITY: Property = Property::safety("Durability");
 pub const FRESHNESS: Property = Property::safety("Freshness");
 /// Evidence of failures that [`FRESHNESS`] and [`DURABILITY`] do not cover.

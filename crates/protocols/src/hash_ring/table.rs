@@ -165,18 +165,13 @@ impl HashRing {
     }
 
     /// How many stored keys lie from `low` to `high`.
-    pub fn keys_between(&self, low: u32, high: u32) -> u32 {
+    pub(crate) fn keys_between(&self, low: u32, high: u32) -> u32 {
         self.stored().between(low, high).len() as u32
     }
 
     /// How many stored keys the node owns under that membership.
-    pub fn keys_owned(&self, placing: &Placement, node: NodeId) -> u32 {
+    pub(crate) fn keys_owned(&self, placing: &Placement, node: NodeId) -> u32 {
         self.counts(placing)[node.index()].0
-    }
-
-    /// Returns how many stored keys the node replicates under `placing`, including those it owns.
-    pub fn keys_kept(&self, placing: &Placement, node: NodeId) -> u32 {
-        self.counts(placing)[node.index()].1
     }
 
     fn counts<'a>(&self, placing: &'a Placement) -> &'a [(u32, u32)] {
@@ -187,13 +182,13 @@ impl HashRing {
     }
 
     /// Returns how many stored keys lie in `arcs`.
-    pub fn keys_in(&self, arcs: &ArcSet) -> u32 {
+    pub(crate) fn keys_in(&self, arcs: &ArcSet) -> u32 {
         arcs.arcs().iter().map(|(low, high)| self.keys_between(*low, *high)).sum()
     }
 
     /// Converts members to the input of the placement algorithms, with their labels, racks and
     /// numbers of virtual nodes.
-    pub fn members_of(&self, members: &Members) -> Vec<Member> {
+    pub(crate) fn members_of(&self, members: &Members) -> Vec<Member> {
         let convert = |member: &RingMember| Member {
             id: member.node.0,
             label: match self.salt {
@@ -369,12 +364,12 @@ impl Table {
         self.ends.partition_point(|end| *end < place)
     }
 
-    pub fn segment_count(&self) -> usize {
+    pub(crate) fn segment_count(&self) -> usize {
         self.ends.len()
     }
 
     /// Returns a segment's first position, last position and preference list.
-    pub fn segment(&self, index: usize) -> (u32, u32, Vec<NodeId>) {
+    pub(crate) fn segment(&self, index: usize) -> (u32, u32, Vec<NodeId>) {
         let low = if index == 0 { 0 } else { self.ends[index - 1] + 1 };
         (low, self.ends[index], self.list_at(index))
     }
@@ -387,7 +382,7 @@ impl Table {
 
     /// Returns the first position, last position and preference list of the segment that contains
     /// `place`.
-    pub fn segment_of(&self, place: u32) -> (u32, u32, Vec<NodeId>) {
+    pub(crate) fn segment_of(&self, place: u32) -> (u32, u32, Vec<NodeId>) {
         self.segment(self.index(place))
     }
 

@@ -84,7 +84,7 @@ impl Client {
     }
 
     /// Whether the client may still use a lock that it was given for this question.
-    pub fn counts_on(&self, ask: AskId) -> bool {
+    pub(crate) fn counts_on(&self, ask: AskId) -> bool {
         self.ask == ask && self.phase != Phase::Idle
     }
 

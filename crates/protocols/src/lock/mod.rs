@@ -86,16 +86,16 @@ impl DistributedLock {
         node.0 < self.clients
     }
 
-    pub fn client_ids(&self) -> impl Iterator<Item = NodeId> + use<> {
+    pub(crate) fn client_ids(&self) -> impl Iterator<Item = NodeId> + use<> {
         (0..self.clients).map(NodeId)
     }
 
-    pub fn lock_node_ids(&self) -> impl Iterator<Item = NodeId> + use<> {
+    pub(crate) fn lock_node_ids(&self) -> impl Iterator<Item = NodeId> + use<> {
         (self.clients..self.clients + self.lock_nodes).map(NodeId)
     }
 
     /// The storage is the last node.
-    pub fn storage_id(&self) -> NodeId {
+    pub(crate) fn storage_id(&self) -> NodeId {
         NodeId(self.clients + self.lock_nodes)
     }
 

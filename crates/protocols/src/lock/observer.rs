@@ -13,7 +13,7 @@ use crate::lock::grants::Grants;
 use crate::lock::{Client, DistributedLock, Kind, LockNode, Phase, Place, State, Token};
 
 /// The lock service gives the lock to one client at a time, as it sees it.
-pub const ONE_HOLDER: Property = Property::safety("One holder");
+pub(crate) const ONE_HOLDER: Property = Property::safety("One holder");
 /// By the clients' own clocks, one at a time believes that it has the lock.
 pub const ONE_BELIEVER: Property = Property::safety("One believer");
 /// The storage takes no write of a lock that was granted before that of the last write.

@@ -30,7 +30,7 @@ pub struct Proposal {
 
 impl Server {
     /// Phase 1a: the server has heard no leader, and wants to lead with a higher ballot.
-    pub fn on_time_out(&mut self, paxos: &MultiPaxos, fx: &mut Effects<MultiPaxos>) {
+    pub(crate) fn on_time_out(&mut self, paxos: &MultiPaxos, fx: &mut Effects<MultiPaxos>) {
         if let Role::Leader(_) = self.role {
             return;
         }
@@ -201,7 +201,7 @@ impl Server {
     }
 
     /// Proposals that have been open since the last heartbeat are sent again.
-    pub fn on_heartbeat(&mut self, paxos: &MultiPaxos, fx: &mut Effects<MultiPaxos>) {
+    pub(crate) fn on_heartbeat(&mut self, paxos: &MultiPaxos, fx: &mut Effects<MultiPaxos>) {
         let Role::Leader(leader) = &mut self.role else { return };
         fx.set_timer(Timer::Heartbeat, paxos.timeouts.heartbeat());
         let (ballot, chosen) = (self.promised, self.chosen.length());

@@ -15,7 +15,7 @@ const SHOWN_MAX: usize = 3;
 pub type Ballot = paxos_acceptor::Ballot<ServerId>;
 
 /// Every ballot of a leader is higher.
-pub const NO_BALLOT: Ballot = Ballot { round: 0, proposer: ServerId(0) };
+pub(crate) const NO_BALLOT: Ballot = Ballot { round: 0, proposer: ServerId(0) };
 
 /// What a slot holds: a command, or a no-op.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]

@@ -30,7 +30,7 @@ impl Client {
     }
 
     /// Begins the operation that has waited longest, if none is open.
-    pub fn begin_next(&mut self) -> Option<Action> {
+    pub(crate) fn begin_next(&mut self) -> Option<Action> {
         let before = self.workload.session.clone();
         let begun = self.workload.begin_next()?;
         self.passed.push(before);
@@ -59,12 +59,12 @@ impl Client {
     }
 
     /// A new reaction begins: what happened before has been seen.
-    pub fn forget_passed(&mut self) {
+    pub(crate) fn forget_passed(&mut self) {
         self.passed.clear();
     }
 
     /// The reaction has ended. `writes` tells whether the node waits for its disk.
-    pub fn react_ended(&mut self, writes: bool) {
+    pub(crate) fn react_ended(&mut self, writes: bool) {
         if self.passed.len() == 1 && !writes {
             self.passed.clear();
         }

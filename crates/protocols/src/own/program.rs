@@ -107,7 +107,7 @@ pub fn read(text: &str) -> Result<Arc<NamedProgram>, ScriptError> {
 }
 
 /// Reads the parameter of a scenario. Mistakes are put into words by a chunk of their own.
-pub fn read_parameter(text: &str) -> Result<Arc<NamedProgram>, ParamError> {
+pub(crate) fn read_parameter(text: &str) -> Result<Arc<NamedProgram>, ParamError> {
     read(text).map_err(|mistake| {
         if !MISTAKES.file.is_here() {
             return ParamError::Unexplained { part: MISTAKES_PART };
@@ -229,7 +229,12 @@ impl NamedProgram {
 
     /// All variables of a node, with those on disk as the disk has them. The others are as in
     /// `memory`, or `none` if the node is down.
-    pub fn with_disk(&self, node: u16, memory: Option<&[Value]>, disk: &[Value]) -> Vec<Value> {
+    pub(crate) fn with_disk(
+        &self,
+        node: u16,
+        memory: Option<&[Value]>,
+        disk: &[Value],
+    ) -> Vec<Value> {
         let mut disk = disk.iter();
         let variables = self.script.role(node).variables.iter().enumerate();
         let value = |(index, variable): (usize, &script::program::Variable)| {

@@ -16,7 +16,7 @@ use crate::own::client::Client;
 use crate::own::history::records;
 
 /// The most that is shown of a message's values, and of a note beside its event, in bytes.
-pub const MESSAGE_BYTES_MAX: usize = 300;
+pub(crate) const MESSAGE_BYTES_MAX: usize = 300;
 
 /// A name that is shown and makes no difference to comparisons and hashes: what it names has a
 /// number.

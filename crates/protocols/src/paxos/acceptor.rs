@@ -93,7 +93,10 @@ fn reject(to: NodeId, ballot: Ballot, promised: Ballot, fx: &mut Effects<Paxos>)
 }
 
 /// Formats an acceptor's promise and accepted proposal as two labelled rows for display.
-pub fn promised_and_accepted(promised: Option<Ballot>, accepted: Option<Proposal>) -> StateRows {
+pub(crate) fn promised_and_accepted(
+    promised: Option<Ballot>,
+    accepted: Option<Proposal>,
+) -> StateRows {
     let or_none = |text: Option<String>| text.unwrap_or_else(|| String::from("–"));
     vec![
         ("promised", or_none(promised.map(|ballot| ballot.to_string()))),

@@ -36,7 +36,7 @@ impl Learner {
     }
 
     /// Records the chosen value. Returns `false` if the learner already knew that value.
-    pub fn learn(&mut self, value: RequestText, fx: &mut Effects<Paxos>) -> bool {
+    pub(crate) fn learn(&mut self, value: RequestText, fx: &mut Effects<Paxos>) -> bool {
         if self.learned == Some(value) {
             return false;
         }
@@ -46,7 +46,7 @@ impl Learner {
     }
 
     /// The acceptors that have accepted the ballot so far.
-    pub fn acceptors_of(&self, ballot: Ballot) -> impl Iterator<Item = NodeId> + '_ {
+    pub(crate) fn acceptors_of(&self, ballot: Ballot) -> impl Iterator<Item = NodeId> + '_ {
         self.accepted.get(&ballot).into_iter().flatten().copied()
     }
 
@@ -56,7 +56,7 @@ impl Learner {
     }
 
     /// Forgets the acceptances of all ballots except `ballot`.
-    pub fn keep_only(&mut self, ballot: Ballot) {
+    pub(crate) fn keep_only(&mut self, ballot: Ballot) {
         self.accepted.retain(|counted, _| *counted == ballot);
     }
 

@@ -155,7 +155,7 @@ impl Paxos {
         }
     }
 
-    pub fn proposer_ids(&self) -> impl Iterator<Item = NodeId> + use<> {
+    pub(crate) fn proposer_ids(&self) -> impl Iterator<Item = NodeId> + use<> {
         (0..self.proposers).map(NodeId)
     }
 
@@ -163,7 +163,7 @@ impl Paxos {
         (self.proposers..self.proposers + self.acceptors).map(NodeId)
     }
 
-    pub fn learner_ids(&self) -> impl Iterator<Item = NodeId> + use<> {
+    pub(crate) fn learner_ids(&self) -> impl Iterator<Item = NodeId> + use<> {
         let first = self.proposers + self.acceptors;
         (first..first + self.learners).map(NodeId)
     }
@@ -171,12 +171,12 @@ impl Paxos {
     /// The number of promises that phase 1 needs. Any two sizes are safe whose sum exceeds the
     /// number of acceptors, because the quorums then overlap (Flexible Paxos). Smaller ones break
     /// rules 3 and 6 (`q1`, `q2`).
-    pub fn phase1_size(&self) -> usize {
+    pub(crate) fn phase1_size(&self) -> usize {
         self.phase1.size(self.acceptors) as usize
     }
 
     /// The number of acceptances that choose a value.
-    pub fn phase2_size(&self) -> usize {
+    pub(crate) fn phase2_size(&self) -> usize {
         self.phase2.size(self.acceptors) as usize
     }
 

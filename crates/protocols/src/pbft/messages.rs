@@ -123,7 +123,7 @@ impl<T: fmt::Debug> fmt::Debug for Shared<T> {
 
 impl Digest {
     /// Whether it names a request that its client did not sign.
-    pub fn is_forged(self) -> bool {
+    pub(crate) fn is_forged(self) -> bool {
         matches!(self, Digest::Of(request) if !request.is_genuine)
     }
 }

@@ -131,7 +131,7 @@ impl Pbft {
         if self.rules.compares_replies { self.weak_quorum() } else { 1 }
     }
 
-    pub fn replica_ids(&self) -> impl Iterator<Item = NodeId> + use<> {
+    pub(crate) fn replica_ids(&self) -> impl Iterator<Item = NodeId> + use<> {
         (self.clients..self.clients + self.replicas).map(NodeId)
     }
 

@@ -52,7 +52,7 @@ impl Leader {
 
     /// Sets the servers that the leader replicates to. Known followers keep their progress, and new
     /// ones start with `nextIndex` at `length + 1`.
-    pub fn follow_up(&mut self, servers: Servers, length: u32) {
+    pub(crate) fn follow_up(&mut self, servers: Servers, length: u32) {
         let new = |id| Follower {
             id,
             next: length + 1,

@@ -203,7 +203,7 @@ pub type State = Node<Server>;
 impl Raft {
     /// Returns the range from which an election timeout is drawn. Random timeouts make split votes
     /// rare (rule 3; dissertation §3.4).
-    pub fn election_span(&self) -> Span {
+    pub(crate) fn election_span(&self) -> Span {
         if !self.has_random_timeouts {
             // `timeouts=fixed` breaks rule 3: candidates can split the vote again and again.
             return Span::exactly(self.timeouts.election_us);

@@ -70,7 +70,7 @@ impl Server {
     /// Handles `InstallSnapshot` on a follower, and returns the reply, if any. A follower whose log
     /// has the snapshot's last entry keeps its log. Any other follower replaces its log and state
     /// machine with the snapshot (dissertation §5.1).
-    pub fn on_install(
+    pub(crate) fn on_install(
         &mut self,
         raft: &Raft,
         from: ServerId,

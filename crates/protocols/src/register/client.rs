@@ -77,7 +77,11 @@ impl Client {
     }
 
     /// Sends the question of the present phase to all that have not answered it.
-    pub fn ask_again(&mut self, register: &QuorumRegister, fx: &mut Effects<QuorumRegister>) {
+    pub(crate) fn ask_again(
+        &mut self,
+        register: &QuorumRegister,
+        fx: &mut Effects<QuorumRegister>,
+    ) {
         let Some(Access { key, .. }) = self.workload.session.open else { return };
         let (content, answered): (Content, Vec<NodeId>) = match &self.phase {
             Phase::Idle => return,

@@ -100,21 +100,21 @@ impl QuorumRegister {
         node.0 < self.clients
     }
 
-    pub fn client_ids(&self) -> impl Iterator<Item = NodeId> + use<> {
+    pub(crate) fn client_ids(&self) -> impl Iterator<Item = NodeId> + use<> {
         (0..self.clients).map(NodeId)
     }
 
-    pub fn replica_ids(&self) -> impl Iterator<Item = NodeId> + use<> {
+    pub(crate) fn replica_ids(&self) -> impl Iterator<Item = NodeId> + use<> {
         (self.clients..self.clients + self.replicas).map(NodeId)
     }
 
     /// The number of copies that a client waits for before it believes one.
-    pub fn read_size(&self) -> usize {
+    pub(crate) fn read_size(&self) -> usize {
         usize::from(self.read_quorum.size(self.replicas))
     }
 
     /// The number of copies that make a value written.
-    pub fn write_size(&self) -> usize {
+    pub(crate) fn write_size(&self) -> usize {
         usize::from(self.write_quorum.size(self.replicas))
     }
 }

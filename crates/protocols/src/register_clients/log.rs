@@ -49,7 +49,7 @@ pub(crate) fn log_text_in(log: &[Entry], phrases: Phrases) -> String {
 }
 
 /// What a client asks a server.
-pub fn question_text(access: Access) -> String {
+pub(crate) fn question_text(access: Access) -> String {
     let key = key_name(access.key);
     match access.action {
         Action::Read(_) => format!("Read {key}"),
@@ -58,7 +58,7 @@ pub fn question_text(access: Access) -> String {
 }
 
 /// What the server answers.
-pub fn answer_text(access: Access) -> String {
+pub(crate) fn answer_text(access: Access) -> String {
     format!("Answer {} = {}", key_name(access.key), value_text(access.action.result()))
 }
 
@@ -86,7 +86,7 @@ impl Acknowledged {
 
     /// Like [`Acknowledged::newly_lost`], for a log that has lost nothing since its last check.
     /// Only the write that is `new` since then can be missing.
-    pub fn lost_if_new(&mut self, new: Option<Entry>, log: &[Entry]) -> Vec<Entry> {
+    pub(crate) fn lost_if_new(&mut self, new: Option<Entry>, log: &[Entry]) -> Vec<Entry> {
         let missing = new.filter(|write| !log.iter().rev().any(|entry| entry == write));
         // It may have been reported as missing from another log.
         let is_first = |write: &Entry| self.writes.insert(*write, true) != Some(true);
@@ -94,7 +94,7 @@ impl Acknowledged {
     }
 
     /// Returns the writes that are missing from a log, each only once in a run.
-    pub fn newly_lost(&mut self, log: &[Entry]) -> Vec<Entry> {
+    pub(crate) fn newly_lost(&mut self, log: &[Entry]) -> Vec<Entry> {
         let mut is_logged = vec![false; self.writes.len()];
         for index in log.iter().filter_map(|entry| self.writes.find_index(entry).ok()) {
             is_logged[index] = true;

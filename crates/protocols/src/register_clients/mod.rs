@@ -23,7 +23,7 @@ pub const LINEARIZABLE: Property = Property::safety("Linearizable");
 /// A read finds the last value whose write had ended, or a newer one.
 pub const FRESH: Property = Property::safety("Fresh");
 /// The properties that depend only on what clients saw.
-pub const OF_HISTORIES: [Property; 2] = [LINEARIZABLE, FRESH];
+pub(crate) const OF_HISTORIES: [Property; 2] = [LINEARIZABLE, FRESH];
 /// The liveness goal: every operation ends.
 pub const PROGRESS: Property = Property::liveness("Progress");
 
@@ -35,7 +35,7 @@ pub struct Request(pub Access);
 pub struct Answer(pub Access);
 
 /// Looks at a client after a step and judges its answer, if it got one.
-pub fn judge_answer<F: From<IllegalResponse>>(
+pub(crate) fn judge_answer<F: From<IllegalResponse>>(
     seen: &mut WatchedClients,
     client: NodeId,
     session: Option<&Session>,
@@ -109,12 +109,12 @@ impl fmt::Display for Answer {
 }
 
 /// What is wrong with an answer, in English. Clients are called C1, C2 and so on.
-pub fn broken_answer(broken: IllegalResponse) -> String {
+pub(crate) fn broken_answer(broken: IllegalResponse) -> String {
     broken_answer_of(&format!("C{}", broken.client + 1), broken)
 }
 
 /// The same with the client's own name.
-pub fn broken_answer_of(client: &str, broken: IllegalResponse) -> String {
+pub(crate) fn broken_answer_of(client: &str, broken: IllegalResponse) -> String {
     let IllegalResponse { access, why, .. } = broken;
     let key = key_name(access.key);
     let value = value_text(access.action.result());

@@ -4,7 +4,7 @@ use splitbrain_judge::operation::Action;
 use splitbrain_judge::session::Access;
 use splitbrain_sim::request_text::RequestText;
 
-pub const VALUE_MAX: i64 = 9_999;
+pub(crate) const VALUE_MAX: i64 = 9_999;
 
 /// The access that a request's text stands for.
 pub fn parse(word: RequestText) -> Result<Access, String> {

@@ -35,7 +35,7 @@ impl Workload {
     }
 
     /// Begins the operation that has waited longest, if none is open.
-    pub fn begin_next(&mut self) -> Option<Access> {
+    pub(crate) fn begin_next(&mut self) -> Option<Access> {
         if self.session.open.is_some() || self.waiting.is_empty() {
             return None;
         }

@@ -38,13 +38,13 @@ impl Machine {
     }
 
     /// Whether this command, or a later one of the same client, has been executed.
-    pub fn has_executed(&self, client: NodeId, operation: OperationId) -> bool {
+    pub(crate) fn has_executed(&self, client: NodeId, operation: OperationId) -> bool {
         self.sessions.iter().any(|(known, last)| *known == client && *last >= operation)
     }
 
     /// The answer to a command that has been executed, if it has to be the same as before. A read
     /// may find something newer.
-    pub fn answer_again(
+    pub(crate) fn answer_again(
         &self,
         client: NodeId,
         operation: OperationId,
@@ -61,7 +61,7 @@ impl Machine {
     }
 
     /// Forgets which commands it has executed.
-    pub fn forget_clients(&mut self) {
+    pub(crate) fn forget_clients(&mut self) {
         self.sessions.clear();
         self.found.clear();
     }

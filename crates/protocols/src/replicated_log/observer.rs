@@ -16,7 +16,7 @@ pub const STATE_MACHINES: Property = Property::safety("State machines");
 /// Each command of a client changes the state at most once.
 pub const EXACTLY_ONCE: Property = Property::safety("Exactly once");
 /// The properties that depend only on what clients saw and on what honest servers executed.
-pub const CHECKED_WITH_BYZANTINE_NODES: [Property; 4] =
+pub(crate) const CHECKED_WITH_BYZANTINE_NODES: [Property; 4] =
     [LINEARIZABLE, FRESH, STATE_MACHINES, EXACTLY_ONCE];
 
 /// What the observer of a replicated log finds.
@@ -64,7 +64,7 @@ impl<E: LogEntry> Committed<E> {
     }
 
     /// As [`Committed::count`], if it matters which servers have the log.
-    pub fn count_by(
+    pub(crate) fn count_by(
         &mut self,
         server: ServerId,
         term: u32,
@@ -116,7 +116,7 @@ impl<E: LogEntry> Default for Committed<E> {
 /// The longest log that a state machine has executed, and a machine that has executed each of its
 /// commands once.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
-pub struct Executed<E: LogEntry> {
+pub(crate) struct Executed<E: LogEntry> {
     pub log: Log<E>,
     machine: Machine,
     has_diverged: bool,
@@ -166,7 +166,7 @@ impl<E: LogEntry> Default for Executed<E> {
 }
 
 /// Judges what clients were told in the last step.
-pub fn judge_clients<P: ReplicatedLog, F: From<IllegalResponse>>(
+pub(crate) fn judge_clients<P: ReplicatedLog, F: From<IllegalResponse>>(
     protocol: &P,
     clients: &mut WatchedClients,
     world: &dyn WorldView<P>,
@@ -194,7 +194,7 @@ pub fn goal<P: ReplicatedLog>(
 }
 
 /// As [`goal`], if it matters which server reaches which others, itself among them.
-pub fn goal_by<P: ReplicatedLog>(
+pub(crate) fn goal_by<P: ReplicatedLog>(
     protocol: &P,
     clients: &WatchedClients,
     world: &dyn WorldView<P>,

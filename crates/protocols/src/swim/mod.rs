@@ -57,11 +57,11 @@ use self::probe::Probe;
 use crate::view::phrases::{PhrasedState, Phrases};
 
 /// No node is declared dead unless it has crashed. Enough delay violates this under any rules.
-pub const ACCURATE: Property = Property::safety("Accurate");
+pub(crate) const ACCURATE: Property = Property::safety("Accurate");
 /// A dead member comes back only with a higher incarnation.
-pub const NO_RETURN: Property = Property::safety("No return");
+pub(crate) const NO_RETURN: Property = Property::safety("No return");
 /// Every running node declares every crashed node dead.
-pub const COMPLETE: Property = Property::liveness("Complete");
+pub(crate) const COMPLETE: Property = Property::liveness("Complete");
 
 /// The size of the cluster, its timing, and the rules in force.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]

@@ -46,7 +46,7 @@ impl fmt::Display for Salt {
 
 /// A node's progress through the members.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]
-pub struct Round {
+pub(crate) struct Round {
     /// `None` until the node has chosen one.
     pub salt: Option<Salt>,
     number: u32,
@@ -55,7 +55,7 @@ pub struct Round {
 
 impl Round {
     /// Returns the next member; `None` if the node has to choose a salt first.
-    pub fn next_member(&mut self, me: NodeId, nodes: u16) -> Option<NodeId> {
+    pub(crate) fn next_member(&mut self, me: NodeId, nodes: u16) -> Option<NodeId> {
         if self.position == nodes - 1 {
             self.restart(nodes);
         }

@@ -4,16 +4,20 @@
 use crate::swim::Swim;
 
 /// The confirmations after which a suspicion is at its shortest.
-pub const CONFIRMATIONS: usize = 2;
+pub(crate) const CONFIRMATIONS: usize = 2;
 /// The largest local health multiplier. It stretches the period to eight times its length.
-pub const HEALTH_MAX: u8 = 7;
+pub(crate) const HEALTH_MAX: u8 = 7;
 /// An unconfirmed suspicion lasts this many times as long as a confirmed one.
 const UNCONFIRMED_FACTOR: u64 = 6;
 /// log 2 / log 3 in billionths: the share of that difference which one confirmation takes away.
 const FIRST_CONFIRMATION_SHARE: u64 = 630_929_754;
 
 /// The suspicion timeout after two confirmations, one, and none, each in whole milliseconds.
-pub fn suspicion_us(nodes: u16, period_ms: u64, multiplier: u32) -> [u64; CONFIRMATIONS + 1] {
+pub(crate) fn suspicion_us(
+    nodes: u16,
+    period_ms: u64,
+    multiplier: u32,
+) -> [u64; CONFIRMATIONS + 1] {
     let min = u64::from(multiplier) * log10_permille(nodes).max(1_000) * period_ms / 1_000;
     let max = UNCONFIRMED_FACTOR * min;
     let middle = max - ((max - min) * FIRST_CONFIRMATION_SHARE).div_ceil(1_000_000_000);

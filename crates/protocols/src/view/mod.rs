@@ -7,5 +7,5 @@ pub(crate) mod phrases;
 pub mod roles;
 pub(crate) mod shown;
 pub(crate) mod state;
-pub mod unchecked;
+pub(crate) mod unchecked;
 pub(crate) mod verbs;

@@ -15,19 +15,19 @@ pub const CLIENT: NodeRole = NodeRole::new(RoleStyle::Client, "Client", "客户�
 pub const LEADER: NodeRole = NodeRole::new(RoleStyle::Leader, "Leader", "领导者");
 pub const CANDIDATE: NodeRole = NodeRole::CANDIDATE;
 pub const FOLLOWER: NodeRole = NodeRole::new(RoleStyle::Member, "Follower", "跟随者");
-pub const PRIMARY: NodeRole = NodeRole::new(RoleStyle::Leader, "Primary", "主节点");
+pub(crate) const PRIMARY: NodeRole = NodeRole::new(RoleStyle::Leader, "Primary", "主节点");
 pub const BACKUP: NodeRole = NodeRole::new(RoleStyle::Member, "Backup", "备份");
-pub const REPLICA: NodeRole = NodeRole::new(RoleStyle::Member, "Replica", "副本");
-pub const ACCEPTOR: NodeRole = NodeRole::new(RoleStyle::Member, "Acceptor", "接受者");
-pub const LEARNER: NodeRole = NodeRole::new(RoleStyle::Member, "Learner", "学习者");
-pub const MEMBER: NodeRole =
+pub(crate) const REPLICA: NodeRole = NodeRole::new(RoleStyle::Member, "Replica", "副本");
+pub(crate) const ACCEPTOR: NodeRole = NodeRole::new(RoleStyle::Member, "Acceptor", "接受者");
+pub(crate) const LEARNER: NodeRole = NodeRole::new(RoleStyle::Member, "Learner", "学习者");
+pub(crate) const MEMBER: NodeRole =
     NodeRole { kind: RoleKind::Peer, ..NodeRole::new(RoleStyle::Member, "Member", "成员") };
-pub const NON_MEMBER: NodeRole = NodeRole::new(RoleStyle::Member, "Non-member", "非成员");
-pub const JOINING: NodeRole = NodeRole::new(RoleStyle::Candidate, "Joining", "加入中");
-pub const RECOVERING: NodeRole = NodeRole::new(RoleStyle::Candidate, "Recovering", "恢复中");
+pub(crate) const NON_MEMBER: NodeRole = NodeRole::new(RoleStyle::Member, "Non-member", "非成员");
+pub(crate) const JOINING: NodeRole = NodeRole::new(RoleStyle::Candidate, "Joining", "加入中");
+pub(crate) const RECOVERING: NodeRole = NodeRole::new(RoleStyle::Candidate, "Recovering", "恢复中");
 
 /// A client's request, for instance `write x=3`.
-pub fn request_payload(access: Access) -> String {
+pub(crate) fn request_payload(access: Access) -> String {
     let key = key_name(access.key);
     match access.action {
         Action::Read(_) => format!("read {key}"),
@@ -37,7 +37,7 @@ pub fn request_payload(access: Access) -> String {
 }
 
 /// The last of some entries and how many precede it, for instance `x=3 +2`.
-pub fn entries_payload(entries: &[impl Display]) -> Option<String> {
+pub(crate) fn entries_payload(entries: &[impl Display]) -> Option<String> {
     let (last, before) = entries.split_last()?;
     Some(if before.is_empty() { last.to_string() } else { format!("{last} +{}", before.len()) })
 }

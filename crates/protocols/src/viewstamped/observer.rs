@@ -21,7 +21,7 @@ use crate::viewstamped::{
 /// The primary of a view has every operation that was committed in it or in an earlier one.
 pub const KEPT: Property = Property::safety("Kept");
 /// A replica takes nothing for committed that is not.
-pub const HONEST: Property = Property::safety("Honest commits");
+pub(crate) const HONEST: Property = Property::safety("Honest commits");
 
 /// What the observer remembers.
 #[derive(Clone, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]

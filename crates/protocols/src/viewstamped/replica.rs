@@ -121,7 +121,7 @@ impl LogServer<Viewstamped> for Replica {
 }
 
 impl Replica {
-    pub fn is_normal(&self) -> bool {
+    pub(crate) fn is_normal(&self) -> bool {
         matches!(self.status, Status::Normal(_))
     }
 
@@ -299,7 +299,7 @@ impl Replica {
 
     /// The primary tells how far it has committed. If that has not changed although an operation
     /// waits, it sends the last one again; backups then ask for those before.
-    pub fn on_commit_timer(&mut self, vr: &Viewstamped, fx: &mut Effects<Viewstamped>) {
+    pub(crate) fn on_commit_timer(&mut self, vr: &Viewstamped, fx: &mut Effects<Viewstamped>) {
         let Status::Normal(prepared) = &mut self.status else { return };
         fx.set_timer(Timer::Commit, vr.timeouts.heartbeat());
         let (view, op, commit) = (self.view, self.log.length(), self.commit);

@@ -75,7 +75,7 @@ pub fn is_unmentioned(scenario: &Scenario, rule: &str) -> bool {
 }
 
 /// The time of the note that a built-in story calls its key moment, if its run is unchanged.
-pub fn key_time(narration: &Narration, scenario: &Scenario) -> Option<Time> {
+pub(crate) fn key_time(narration: &Narration, scenario: &Scenario) -> Option<Time> {
     let index = cues_of(scenario.base?)?.key_note?;
     let original = (entry_of(scenario)?.make)().story;
     let built_in = original.notes.get(usize::from(index))?;
@@ -104,7 +104,7 @@ pub fn predictions_in(narration: &Narration, scenario: &Scenario) -> Vec<Asked> 
 }
 
 /// The narration for an image, in which nobody can pick a choice: each question has its answer.
-pub fn with_answers(narration: &Narration, scenario: &Scenario) -> Narration {
+pub(crate) fn with_answers(narration: &Narration, scenario: &Scenario) -> Narration {
     let mut answered = narration.clone();
     for Asked { note, prediction } in predictions_in(narration, scenario) {
         if let (Some(note), Some(right)) = (answered.notes.get_mut(note), prediction.right()) {
@@ -185,7 +185,7 @@ pub fn scenes_on_side(
 }
 
 /// The index of the first note that is true only while the story's rule is broken.
-pub fn first_needing_broken_rule(scenario: &Scenario) -> Option<usize> {
+pub(crate) fn first_needing_broken_rule(scenario: &Scenario) -> Option<usize> {
     scenario.story.notes.iter().zip(cues(scenario)).position(|(note, cue)| match cue {
         Some(cue) => cue.needs_broken_rule,
         None => note.needs_broken_rule,

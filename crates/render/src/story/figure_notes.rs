@@ -38,7 +38,7 @@ pub fn stops(narration: &Narration) -> Vec<Time> {
 }
 
 /// Whether the latest note of a figure at a time is a written one.
-pub fn is_written_at(narration: &Narration, time: Time) -> bool {
+pub(crate) fn is_written_at(narration: &Narration, time: Time) -> bool {
     let latest = shown(narration).into_iter().rfind(|(_, note)| note.moment.time <= time);
     latest.is_some_and(|(_, note)| note.by_author)
 }

@@ -7,7 +7,7 @@ pub mod cues;
 pub mod explanation;
 pub mod figure_notes;
 mod key_step;
-pub mod last_fault;
+pub(crate) mod last_fault;
 mod reruns;
 pub mod subject;
 pub mod telling;
@@ -83,7 +83,7 @@ fn last_flight(player: &dyn Player, end: Moment) -> Option<Time> {
 }
 
 /// The moment of [`telling_time`]; without notes, that of the middle event.
-pub fn telling_moment(
+pub(crate) fn telling_moment(
     narration: &Narration,
     player: &dyn Player,
     scenario: Option<&Scenario>,

@@ -111,7 +111,7 @@ pub(super) fn is_added_to_gallery_story(Subject { run, side, original, .. }: &Su
 
 /// The faults that belong to the run's story or to its experiment, whose author has explained them.
 /// A run without a story has none.
-pub fn story_faults(Subject { run, original, .. }: &Subject) -> Vec<TimedFault> {
+pub(crate) fn story_faults(Subject { run, original, .. }: &Subject) -> Vec<TimedFault> {
     match original {
         _ if !run.script.story.tells() || is_annotated(&run.script.story) => Vec::new(),
         Some(original) if !is_experiment_made(&run.script) => authored_faults(run, original),

@@ -45,7 +45,7 @@ pub const RATE: Field =
     Field { key: "rate_permille", placeholder: "PERMILLE", value: Value::RatePermille };
 pub const SHIFT: Field = Field { key: "by_us", placeholder: "MICROSECONDS", value: Value::ShiftUs };
 pub const VARIANT: Field = Field { key: "variant", placeholder: "VARIANT", value: Value::Index };
-pub const PLACE: Field = Field { key: "place", placeholder: "PLACE", value: Value::Index };
+pub(crate) const PLACE: Field = Field { key: "place", placeholder: "PLACE", value: Value::Index };
 pub const BY: Field = duration("by_us");
 pub const STEP: Field = duration("step_us");
 pub const EXTRA: Field = duration("extra_us");

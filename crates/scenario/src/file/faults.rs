@@ -38,7 +38,7 @@ impl Names<'_> {
     }
 }
 
-pub fn fault_json(timed: &TimedFault, names: Names) -> Json {
+pub(crate) fn fault_json(timed: &TimedFault, names: Names) -> Json {
     let parts = FaultParts::of(&timed.fault);
     let name = |number: i128| names.json(NodeId(number as u16));
     let field = |(position, field): (usize, &Field)| {

@@ -35,7 +35,7 @@ use crate::{constants, frozen, gallery};
 pub const FILE_BYTES_MAX: usize = 256 * 1024;
 /// The version of the file format. It changes when the same file would be read differently; see
 /// [`upgrade`].
-pub const FILE_VERSION: u32 = upgrade::version(UPGRADES);
+pub(crate) const FILE_VERSION: u32 = upgrade::version(UPGRADES);
 
 /// The value of the field `scenario` when it is left out. It is part of the format and never
 /// changes.
@@ -68,7 +68,7 @@ pub fn to_json(
 }
 
 /// Writes only the fields that differ from the scenario's gallery entry or protocol.
-pub fn difference_json(
+pub(crate) fn difference_json(
     scenario: &ValidScenario,
     made: Provenance,
     protocols: &[ProtocolInfo],

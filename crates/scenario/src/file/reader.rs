@@ -109,7 +109,7 @@ impl<'a> Fields<'a> {
         }
     }
 
-    pub fn needed_u64(&self, key: &str) -> Result<u64, FileError> {
+    pub(crate) fn needed_u64(&self, key: &str) -> Result<u64, FileError> {
         self.needed(key)?.whole(u64::MAX)
     }
 
@@ -117,7 +117,7 @@ impl<'a> Fields<'a> {
         Ok(self.needed(key)?.whole(u32::MAX.into())? as u32)
     }
 
-    pub fn needed_i64(&self, key: &str) -> Result<i64, FileError> {
+    pub(crate) fn needed_i64(&self, key: &str) -> Result<i64, FileError> {
         let max = i64::MAX as u64;
         let at = self.needed(key)?;
         match *at.json {

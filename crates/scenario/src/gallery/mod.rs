@@ -163,10 +163,10 @@ impl Entry {
 
 /// Ids that were given up, and the entry that tells the same today. An id in an old link must open
 /// what it always opened, so none is ever removed or used for something else.
-pub const ALIASES: &[(&str, &str)] = &[];
+pub(crate) const ALIASES: &[(&str, &str)] = &[];
 
 /// The id that tells today what this one told when its link was made.
-pub fn today(id: &str) -> &str {
+pub(crate) fn today(id: &str) -> &str {
     resolve(id, ALIASES)
 }
 

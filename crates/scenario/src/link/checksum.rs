@@ -99,7 +99,7 @@ pub fn sealed_link(text: &str) -> Option<&str> {
 
 /// The packed link that a text begins with (see [`crate::link::compressed`]), if its
 /// length and its checksum fit.
-pub fn packed_link(text: &str) -> Option<&str> {
+pub(crate) fn packed_link(text: &str) -> Option<&str> {
     let (version, rest) = text.split_once('.')?;
     let (length, rest) = rest.split_once('.')?;
     let body = rest.get(..parse_base36(length)?)?;

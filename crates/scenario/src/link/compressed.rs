@@ -52,7 +52,7 @@ pub fn is_version(payload: &str, version: &str) -> bool {
 }
 
 /// The scenario file in a packed link.
-pub fn unpack(payload: &str) -> Result<String, LinkError> {
+pub(crate) fn unpack(payload: &str) -> Result<String, LinkError> {
     unpack_as(SCENARIO, payload)
 }
 

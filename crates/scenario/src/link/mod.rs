@@ -22,7 +22,7 @@ pub mod error;
 pub mod faults;
 pub(crate) mod keys;
 pub(crate) mod packed_text;
-pub mod provenance;
+pub(crate) mod provenance;
 pub mod reader;
 pub mod repair;
 pub(crate) mod story;

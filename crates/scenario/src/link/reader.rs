@@ -46,7 +46,7 @@ impl<'a> Reader<'a> {
     }
 
     /// Turns an error of a link from a newer engine into a message that says so.
-    pub fn or_newer(&self, error: LinkError) -> LinkError {
+    pub(crate) fn or_newer(&self, error: LinkError) -> LinkError {
         if matches!(error.kind, LinkErrorKind::Cut { .. } | LinkErrorKind::Changed { .. }) {
             return error;
         }

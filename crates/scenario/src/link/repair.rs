@@ -77,7 +77,7 @@ pub fn is_of_links(character: char) -> bool {
 }
 
 /// Whether chat programs and trackers append a parameter of this name.
-pub fn is_appended(key: &str) -> bool {
+pub(crate) fn is_appended(key: &str) -> bool {
     key.starts_with("utm_") || APPENDED.contains(&key)
 }
 
@@ -169,7 +169,7 @@ impl Letters {
 
 /// The parameter of an address that holds another address, as mail filters and search engines write
 /// it: `https://filter.example/?url=https%3A%2F%2F…&data=…`.
-pub fn carried_address(text: &str) -> String {
+pub(crate) fn carried_address(text: &str) -> String {
     let carries = |part: &&str| CARRIED.iter().any(|escape| part.contains(escape));
     text.split('&').find(carries).unwrap_or(text).to_string()
 }

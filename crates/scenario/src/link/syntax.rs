@@ -120,7 +120,7 @@ impl<'a> SourceSpan<'a> {
         }
     }
 
-    pub fn number32(self) -> Result<u32, SyntaxError> {
+    pub(crate) fn number32(self) -> Result<u32, SyntaxError> {
         self.number(0, u32::MAX.into()).map(|number| number as u32)
     }
 
@@ -145,7 +145,7 @@ pub fn parse_time(piece: SourceSpan) -> Result<Time, SyntaxError> {
     }
 }
 
-pub fn leading_time(piece: SourceSpan<'_>) -> Result<(Time, SourceSpan<'_>), SyntaxError> {
+pub(crate) fn leading_time(piece: SourceSpan<'_>) -> Result<(Time, SourceSpan<'_>), SyntaxError> {
     let (digits, rest) = piece.digits();
     let (unit_us, rest) = match rest.strip('u') {
         Some(rest) => (1, rest),
@@ -166,7 +166,7 @@ pub fn print_latency(latency: &Latency) -> String {
     }
 }
 
-pub fn parse_latency(piece: SourceSpan) -> Result<Latency, SyntaxError> {
+pub(crate) fn parse_latency(piece: SourceSpan) -> Result<Latency, SyntaxError> {
     let parts: Vec<SourceSpan> = piece.split('-').collect();
     match leading_latency(&parts)? {
         Some((latency, [])) => Ok(latency),
@@ -198,11 +198,11 @@ fn leading_latency<'a, 'b>(
     Ok(None)
 }
 
-pub fn print_disk(disk: &DiskConfig) -> String {
+pub(crate) fn print_disk(disk: &DiskConfig) -> String {
     format!("{}.{}", print_latency(&disk.force), disk.lazy_us)
 }
 
-pub fn parse_disk(piece: SourceSpan) -> Result<DiskConfig, SyntaxError> {
+pub(crate) fn parse_disk(piece: SourceSpan) -> Result<DiskConfig, SyntaxError> {
     let Some((force, lazy)) = piece.split_once('.') else {
         return Err(piece.bad(Expected::Disk));
     };
@@ -211,7 +211,7 @@ pub fn parse_disk(piece: SourceSpan) -> Result<DiskConfig, SyntaxError> {
 
 /// Writes the settings of one network link: `0-1-f500`, then `-l` with losses and `-d` with
 /// duplicates per million if there are any, then `-o` if the link keeps the order of messages.
-pub fn print_exception(ends: Link, config: &LinkConfig) -> String {
+pub(crate) fn print_exception(ends: Link, config: &LinkConfig) -> String {
     let mut text = format!("{}-{}-{}", ends.0.0, ends.1.0, print_latency(&config.latency));
     if config.loss_ppm > 0 {
         let _ = write!(text, "-l{}", config.loss_ppm);
@@ -225,7 +225,7 @@ pub fn print_exception(ends: Link, config: &LinkConfig) -> String {
     text
 }
 
-pub fn parse_exception(piece: SourceSpan) -> Result<(Link, LinkConfig), SyntaxError> {
+pub(crate) fn parse_exception(piece: SourceSpan) -> Result<(Link, LinkConfig), SyntaxError> {
     let parts: Vec<SourceSpan> = piece.split('-').collect();
     let [from, to, rest @ ..] = parts.as_slice() else {
         return Err(piece.bad(Expected::Exception));

@@ -33,7 +33,7 @@ pub fn keywords() -> Vec<&'static str> {
 }
 
 /// The words that a step could not tell from a node's name.
-pub fn reserved_words() -> Vec<&'static str> {
+pub(crate) fn reserved_words() -> Vec<&'static str> {
     let mut reserved = keywords();
     reserved.extend(VERBS.iter().flat_map(|(_, forms)| forms));
     reserved.extend(["scenario", "until", "every", "message", "before", "from", "to", "by", "and"]);

@@ -31,7 +31,7 @@ pub const REACTION_STEPS_MAX: u32 = 10_000;
 /// The largest number of steps for the starts of all nodes together.
 const ALL_STARTS_STEPS_MAX: u32 = 60_000;
 /// The largest number of steps for all constants together.
-pub const CONSTANT_STEPS_MAX: u32 = 100_000;
+pub(crate) const CONSTANT_STEPS_MAX: u32 = 100_000;
 /// The largest number of steps for a part of a node's picture.
 const LOOK_STEPS_MAX: u32 = 1_000;
 /// The largest number of steps for all properties together, after each event.

@@ -19,7 +19,7 @@ const SIGNS: &[(&str, &str)] = &[
 ];
 
 /// The error of a token that no script can have.
-pub fn foreign_token<E: Complaint>(text: &str, token: Token) -> Option<E> {
+pub(crate) fn foreign_token<E: Complaint>(text: &str, token: Token) -> Option<E> {
     let (range, word) = (token.range, token.range.of(text));
     let control = |c: char| c.is_control() && c != '\t' && c != '\r';
     match token.kind {
@@ -64,7 +64,7 @@ pub fn foreign_token<E: Complaint>(text: &str, token: Token) -> Option<E> {
 }
 
 /// What to say to a statement that begins like one of another language.
-pub fn foreign_statement<E: Complaint>(word: &str, range: TextRange) -> Option<E> {
+pub(crate) fn foreign_statement<E: Complaint>(word: &str, range: TextRange) -> Option<E> {
     let advice = match word {
         "while" | "do" | "loop" => StaticText::new(
             "unbounded loops are not supported: iterate with \"for x in xs { … }\", or repeat \
@@ -90,7 +90,7 @@ pub fn foreign_statement<E: Complaint>(word: &str, range: TextRange) -> Option<E
     Some(E::at(range, advice.en, advice.zh))
 }
 
-pub fn no_waiting<E: Complaint>(range: TextRange) -> E {
+pub(crate) fn no_waiting<E: Complaint>(range: TextRange) -> E {
     E::at(
         range,
         "a handler runs to completion; use a message or a timer to continue later",
@@ -98,7 +98,7 @@ pub fn no_waiting<E: Complaint>(range: TextRange) -> E {
     )
 }
 
-pub fn no_leads_to<E: Complaint>(range: TextRange) -> E {
+pub(crate) fn no_leads_to<E: Complaint>(range: TextRange) -> E {
     E::at(
         range,
         "write “a leads to b” as eventually \"name\": !a || b. If a can turn false before b is true, \
@@ -107,7 +107,7 @@ pub fn no_leads_to<E: Complaint>(range: TextRange) -> E {
     )
 }
 
-pub fn no_assert<E: Complaint>(range: TextRange) -> E {
+pub(crate) fn no_assert<E: Complaint>(range: TextRange) -> E {
     E::at(
         range,
         "there is no \"assert\": state an invariant at the top level, always \"name\": condition",
@@ -115,7 +115,7 @@ pub fn no_assert<E: Complaint>(range: TextRange) -> E {
     )
 }
 
-pub fn no_ranges<E: Complaint>(range: TextRange) -> E {
+pub(crate) fn no_ranges<E: Complaint>(range: TextRange) -> E {
     E::at(
         range,
         "there are no ranges of numbers: loop over a list, for i in [0, 1, 2] { … }",
@@ -147,7 +147,7 @@ pub fn foreign_function<E: Complaint>(name: Name) -> Option<E> {
 }
 
 /// What to say to a top-level line that begins with a word of other model checkers.
-pub fn foreign_declaration<E: Complaint>(word: &str, range: TextRange) -> Option<E> {
+pub(crate) fn foreign_declaration<E: Complaint>(word: &str, range: TextRange) -> Option<E> {
     let ours = match word {
         "assert" => return Some(no_assert(range)),
         "invariant" | "safety" => "always",
@@ -164,7 +164,7 @@ pub fn foreign_declaration<E: Complaint>(word: &str, range: TextRange) -> Option
 }
 
 /// What to say to another word for an assumption, after `network`.
-pub fn foreign_assumption<E: Complaint>(word: &str, range: TextRange) -> Option<E> {
+pub(crate) fn foreign_assumption<E: Complaint>(word: &str, range: TextRange) -> Option<E> {
     let advice = match word {
         "fifo" | "FIFO" | "tcp" | "TCP" | "inorder" => {
             return Some(instead("ordered", word, range));
@@ -189,7 +189,7 @@ pub fn foreign_assumption<E: Complaint>(word: &str, range: TextRange) -> Option<
 }
 
 /// What to say to an assumption on a `search` line.
-pub fn misplaced_assumption<E: Complaint>(word: &str, range: TextRange) -> Option<E> {
+pub(crate) fn misplaced_assumption<E: Complaint>(word: &str, range: TextRange) -> Option<E> {
     let line = match word {
         "network" | "ordered" | "fifo" | "tcp" => "network ordered",
         "delay" | "latency" => "network delay 0..10",
@@ -216,7 +216,7 @@ pub fn instead<E: Complaint>(ours: &str, word: &str, range: TextRange) -> E {
 }
 
 /// What to say to a call with a function that no script can write.
-pub fn foreign_call<E: Complaint>(name: &str, range: TextRange) -> Option<E> {
+pub(crate) fn foreign_call<E: Complaint>(name: &str, range: TextRange) -> Option<E> {
     let is_foreign = ["setTimeout", "setInterval"].contains(&name);
     is_foreign.then(|| {
         E::at(
@@ -228,7 +228,7 @@ pub fn foreign_call<E: Complaint>(name: &str, range: TextRange) -> Option<E> {
 }
 
 /// The error of a value that is made with `new`: `new Set()`.
-pub fn foreign_new<E: Complaint>(made: &str, range: TextRange) -> E {
+pub(crate) fn foreign_new<E: Complaint>(made: &str, range: TextRange) -> E {
     let ours = match made {
         "Set" => "set()",
         "Map" | "Object" => "{}",

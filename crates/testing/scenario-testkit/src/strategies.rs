@@ -23,7 +23,7 @@ use crate::generate::{NUMBER_MAX, TUNING_PARAMS, addressed, offers};
 use crate::scenarios::protocols;
 
 /// A scenario of any protocol, the beacon included, with the protocol's plain story.
-pub fn any_scenario() -> BoxedStrategy<Scenario> {
+pub(crate) fn any_scenario() -> BoxedStrategy<Scenario> {
     select(protocols()).prop_flat_map(scenario_of).boxed()
 }
 
@@ -66,7 +66,7 @@ pub fn scenario_of(info: ProtocolInfo) -> BoxedStrategy<Scenario> {
 
 /// An entry of the gallery with one part changed, or all but its story. Its link holds only the
 /// difference.
-pub fn edited_entry() -> BoxedStrategy<Scenario> {
+pub(crate) fn edited_entry() -> BoxedStrategy<Scenario> {
     select(catalog::entries().collect::<Vec<&Entry>>())
         .prop_flat_map(|entry| {
             let info = *registry::find(catalog::PROTOCOLS, entry.protocol).expect(entry.id);

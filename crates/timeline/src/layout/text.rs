@@ -40,7 +40,7 @@ impl Font {
     }
 
     /// A text shortened from its start to fit the width `room`: `ConfigWest` becomes `…figWest`.
-    pub fn clip_start(self, text: &str, room: f64) -> String {
+    pub(crate) fn clip_start(self, text: &str, room: f64) -> String {
         let mut kept = text.chars();
         while self.width(&format!("…{}", kept.as_str())) > room && kept.next().is_some() {}
         format!("…{}", kept.as_str().trim_start())

@@ -9,7 +9,7 @@ const WARM_UP_MIN: usize = 3;
 
 impl Rows {
     /// The run of routine rows that begins at a row; empty if none does.
-    pub fn fold_from(&self, first: usize) -> Range<usize> {
+    pub(crate) fn fold_from(&self, first: usize) -> Range<usize> {
         if self.rows[first].routine.is_none() || self.rows[first].fold != first {
             return first..first;
         }
@@ -17,7 +17,7 @@ impl Rows {
     }
 
     /// The number of rows before the first request or fault, unless something in them is told.
-    pub fn warm_up(&self) -> usize {
+    pub(crate) fn warm_up(&self) -> usize {
         let mut end = self.rows_before_input.unwrap_or(0);
         for (index, row) in self.rows[..end].iter().enumerate() {
             let is_named = self.arrows_of(index).iter().any(|arrow| arrow.message.is_named);

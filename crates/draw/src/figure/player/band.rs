@@ -11,7 +11,7 @@ use crate::svg::area;
 use splitbrain_layout::font::Font;
 
 /// The height of the band in a low figure, and the usual ones.
-pub const LOW: f64 = 64.0;
+pub(crate) const LOW: f64 = 64.0;
 pub const USUAL: f64 = 100.0;
 const ON_PHONES: f64 = 130.0;
 const PADDING: f64 = 4.0;
@@ -38,7 +38,7 @@ pub fn height(note: &str, width: f64) -> f64 {
 }
 
 /// Whether the last line is always kept free, so that a violation does not move the note.
-pub fn has_foot(band: &Rect) -> bool {
+pub(crate) fn has_foot(band: &Rect) -> bool {
     band.height() >= USUAL
 }
 

@@ -10,9 +10,9 @@ use crate::svg::px;
 pub const NARROW: f64 = 560.0;
 pub const MARGIN: f64 = 14.0;
 /// The space between the edge of a card and its content, above and below.
-pub const CARD_PADDING: f64 = 10.0;
+pub(crate) const CARD_PADDING: f64 = 10.0;
 
-pub fn inset(room: &Rect, x: f64, y: f64) -> Rect {
+pub(crate) fn inset(room: &Rect, x: f64, y: f64) -> Rect {
     Rect::new(room.left + x, room.top + y, room.width() - 2.0 * x, room.height() - 2.0 * y)
 }
 

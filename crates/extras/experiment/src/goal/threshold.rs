@@ -40,7 +40,7 @@ impl Relation {
         }
     }
 
-    pub const fn is_upper(self) -> bool {
+    pub(crate) const fn is_upper(self) -> bool {
         matches!(self, Relation::Below | Relation::AtMost)
     }
 }

@@ -15,14 +15,14 @@ use crate::load::{Load, WRITES_PERCENT_DEFAULT};
 /// The longest time in `load` and `chaos`, which is that of a run.
 const MS_MAX: u32 = 1_000_000_000;
 
-pub fn parse_runs(value: SourceSpan) -> Result<u32, ExperimentError> {
+pub(crate) fn parse_runs(value: SourceSpan) -> Result<u32, ExperimentError> {
     if let Ok(runs) = value.us() {
         Limit::RUNS.check(runs).map_err(|error| error.at(value))?;
     }
     number("runs", value, 1, RUNS_MAX)
 }
 
-pub fn parse_measure(value: SourceSpan) -> Result<Measure, ExperimentError> {
+pub(crate) fn parse_measure(value: SourceSpan) -> Result<Measure, ExperimentError> {
     Measure::from_key(value.text).ok_or_else(|| {
         let known: Vec<&str> = Measure::ALL.iter().map(|measure| measure.key()).collect();
         let what = LocalizedText::new(
@@ -33,7 +33,7 @@ pub fn parse_measure(value: SourceSpan) -> Result<Measure, ExperimentError> {
     })
 }
 
-pub fn parse_vary(value: SourceSpan) -> Result<Vec<Vary>, ExperimentError> {
+pub(crate) fn parse_vary(value: SourceSpan) -> Result<Vec<Vary>, ExperimentError> {
     let vary = items(value).map(|item| {
         let mut fields = item.text.split('-').map(String::from);
         let (key, values) = (fields.next().unwrap_or_default(), Vec::from_iter(fields));
@@ -46,11 +46,11 @@ pub fn parse_vary(value: SourceSpan) -> Result<Vec<Vary>, ExperimentError> {
     vary.collect()
 }
 
-pub fn print_vary(vary: &[Vary]) -> String {
+pub(crate) fn print_vary(vary: &[Vary]) -> String {
     join(vary.iter().map(|Vary { key, values }| format!("{key}-{}", values.join("-"))))
 }
 
-pub fn parse_load(value: SourceSpan) -> Result<Option<Load>, ExperimentError> {
+pub(crate) fn parse_load(value: SourceSpan) -> Result<Option<Load>, ExperimentError> {
     let (every, writes_percent) = match value.split('-').collect::<Vec<_>>()[..] {
         _ if value.text == NONE => return Ok(None),
         [every] => (every, WRITES_PERCENT_DEFAULT),
@@ -64,12 +64,8 @@ pub fn parse_load(value: SourceSpan) -> Result<Option<Load>, ExperimentError> {
     Ok(Some(Load { every_ms: number("load", every, 1, MS_MAX)?, writes_percent }))
 }
 
-pub fn print_load(load: Load) -> String {
+pub(crate) fn print_load(load: Load) -> String {
     format!("{}-{}", load.every_ms, load.writes_percent)
-}
-
-pub fn parse_chaos(value: SourceSpan) -> Result<Vec<Chaos>, ExperimentError> {
-    items(value).map(chaos_item).collect()
 }
 
 fn chaos_item(item: SourceSpan) -> Result<Chaos, ExperimentError> {
@@ -93,7 +89,7 @@ fn chaos_item(item: SourceSpan) -> Result<Chaos, ExperimentError> {
     }
 }
 
-pub fn print_chaos(chaos: &[Chaos]) -> String {
+pub(crate) fn print_chaos(chaos: &[Chaos]) -> String {
     join(chaos.iter().map(|item| match item {
         Chaos::Outages { up_ms, down_ms, .. } => format!("{}-{up_ms}-{down_ms}", item.key()),
         Chaos::Heal { at_ms: ms } | Chaos::Shift { by_ms_max: ms } => {
@@ -133,7 +129,7 @@ pub(super) fn parse_deadline(value: SourceSpan) -> Result<u32, ExperimentError> 
     number(super::DEADLINE, value, 1, MS_MAX)
 }
 
-pub fn parse_goal(value: SourceSpan) -> Result<Option<Goal>, ExperimentError> {
+pub(crate) fn parse_goal(value: SourceSpan) -> Result<Option<Goal>, ExperimentError> {
     let goal = (value.text != NONE).then(|| Goal::parse(value.text)).transpose();
     goal.map_err(|GoalError { position, message: LocalizedText { en, zh } }| ExperimentError {
         position: Some(value.at + position + 1),

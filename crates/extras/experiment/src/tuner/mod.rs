@@ -21,9 +21,9 @@ use crate::sweep::Progress;
 use crate::table::{Batch, Table};
 
 /// The seeds of the first round. Each further round has twice as many.
-pub const FIRST_ROUND_RUNS: usize = 100;
+pub(crate) const FIRST_ROUND_RUNS: usize = 100;
 /// The seeds on which the winner and the current setting are measured.
-pub const FRESH_RUNS: usize = 1_000;
+pub(crate) const FRESH_RUNS: usize = 1_000;
 /// How far the fresh seeds are from the first seed: beyond those of every search and every plot.
 const FRESH_OFFSET: u64 = 10 * RUNS_MAX as u64;
 const BATCH_RUNS: u64 = 25;

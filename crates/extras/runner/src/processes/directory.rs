@@ -41,7 +41,7 @@ impl Directory {
 
     /// Builds a mirror below `root`, and returns its path.
     #[cfg(unix)]
-    pub fn mirror(&self, root: &Path) -> io::Result<PathBuf> {
+    pub(crate) fn mirror(&self, root: &Path) -> io::Result<PathBuf> {
         let image = |path: &Path| root.join(path.iter().skip(1).collect::<PathBuf>());
         self.folders.iter().try_for_each(|folder| fs::create_dir_all(image(folder)))?;
         // For paths that begin with `..`.
@@ -55,7 +55,7 @@ impl Directory {
 
     /// Links need a privilege on Windows, so all runs share the directory itself.
     #[cfg(windows)]
-    pub fn mirror(&self, _: &Path) -> io::Result<PathBuf> {
+    pub(crate) fn mirror(&self, _: &Path) -> io::Result<PathBuf> {
         Ok(self.path.clone())
     }
 

@@ -27,7 +27,7 @@ use crate::recording::Wake;
 /// How far the simulation may be behind the wall clock.
 const LAG_MAX: Duration = Duration::from_millis(100);
 
-pub fn check_nemeses(nemeses: &[Nemesis]) -> Result<(), String> {
+pub(crate) fn check_nemeses(nemeses: &[Nemesis]) -> Result<(), String> {
     let is_refused =
         |it: &&Nemesis| **it == Nemesis::Clock || (**it == Nemesis::Pause && !family::CAN_PAUSE);
     nemeses.iter().find(is_refused).map_or(Ok(()), |nemesis| {
@@ -35,7 +35,7 @@ pub fn check_nemeses(nemeses: &[Nemesis]) -> Result<(), String> {
     })
 }
 
-pub fn check_faults(plan: &Plan) -> Result<(), String> {
+pub(crate) fn check_faults(plan: &Plan) -> Result<(), String> {
     let nemeses = plan.faults.iter().map(|fault| fault.kind.nemesis());
     let nemeses = nemeses.chain(plan.aimed.iter().map(|fault| fault.nemesis()));
     check_nemeses(&nemeses.collect::<Vec<_>>())

@@ -60,7 +60,7 @@ impl<'a> Choice<'a> {
     }
 
     /// Chooses the first pool if nothing else has decided.
-    pub fn or_first(mut self) -> Choice<'a> {
+    pub(crate) fn or_first(mut self) -> Choice<'a> {
         self.chosen = self.chosen.or(self.options.first().copied());
         self
     }

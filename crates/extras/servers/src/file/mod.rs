@@ -13,7 +13,7 @@ mod shape;
 #[cfg(test)]
 mod tests;
 pub(crate) mod twemproxy;
-pub mod unchanged;
+pub(crate) mod unchanged;
 pub(crate) mod unmodeled;
 mod words;
 

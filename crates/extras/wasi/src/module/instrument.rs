@@ -8,7 +8,7 @@ use wasmparser::Operator;
 pub const FUEL: &str = "fuel";
 
 /// The globals that instrumented code uses: the fuel, and one for an operand of each type.
-pub const GLOBALS: [ValType; 4] = [ValType::I64, ValType::I32, ValType::F32, ValType::F64];
+pub(crate) const GLOBALS: [ValType; 4] = [ValType::I64, ValType::I32, ValType::F32, ValType::F64];
 
 /// The instructions that a call or an iteration of a loop counts as. Counting each basic block
 /// would be exact, but would slow down every program for the sake of those that never stop.
@@ -20,7 +20,7 @@ const NAN_64: i64 = 0x7ff8_0000_0000_0000;
 
 /// Writes the additional code, given the index of the first of [`GLOBALS`].
 #[derive(Clone, Copy)]
-pub struct Instrumenter {
+pub(crate) struct Instrumenter {
     pub first_global: u32,
 }
 

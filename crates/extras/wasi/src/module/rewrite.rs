@@ -30,7 +30,7 @@ use crate::abi::{Call, Parameters};
 pub const ENTRY: &str = "entry";
 
 /// The functions that are imported after the module's own.
-pub const ADDED_IMPORTS: [(Call, &str, Parameters); 5] = [
+pub(crate) const ADDED_IMPORTS: [(Call, &str, Parameters); 5] = [
     (Call::Wait32, "wait32", "iiIi"),
     (Call::Wait64, "wait64", "iIIi"),
     (Call::Notify, "notify", "iii"),

@@ -19,7 +19,7 @@ fn can_hide(RenderContext { model, run, .. }: &RenderContext) -> bool {
     is_lesson && draft(model, run).is_none()
 }
 
-pub fn is_hidden(context: &RenderContext) -> bool {
+pub(crate) fn is_hidden(context: &RenderContext) -> bool {
     !context.model.editor.shows_lessons && can_hide(context)
 }
 

@@ -23,7 +23,7 @@ impl Story {
     }
 
     /// Whether the experiment runs the story's scenario, or that of its variation.
-    pub fn is_about(&self, experiment: &Experiment) -> bool {
+    pub(crate) fn is_about(&self, experiment: &Experiment) -> bool {
         let Experiment { scenario, .. } = experiment;
         let is_same = |authored: &ValidExperiment| {
             Scenario { until: scenario.until, ..authored.scenario.clone() } == *scenario
@@ -33,7 +33,7 @@ impl Story {
 
     /// Returns the story's variation if `experiment` repeats it, or runs a scenario that only the
     /// variation has.
-    pub fn variation_in(&self, experiment: &ValidExperiment) -> Option<Variation> {
+    pub(crate) fn variation_in(&self, experiment: &ValidExperiment) -> Option<Variation> {
         let varied = self.varied.as_ref()?;
         let has_its_scenario =
             varied.scenario == experiment.scenario && varied.scenario != self.original.scenario;

@@ -114,7 +114,7 @@ words! {
 }
 
 /// The words for one key of a budget.
-pub struct BudgetWords {
+pub(crate) struct BudgetWords {
     pub key: &'static str,
     /// The label of its field.
     pub label: StaticText,
@@ -128,7 +128,7 @@ const fn row(key: &'static str, label: [&'static str; 2], unit: [&'static str; 2
     BudgetWords { key, label, unit }
 }
 
-pub const BUDGET_WORDS: &[BudgetWords] = &[
+pub(crate) const BUDGET_WORDS: &[BudgetWords] = &[
     row("lose", ["lost messages", "丢失的消息"], ["message lost", "条消息丢失"]),
     row("duplicate", ["duplicated messages", "重复的消息"], ["message duplicated", "条消息重复"]),
     row("crash", ["crashes", "崩溃"], ["crash", "次崩溃"]),
@@ -156,7 +156,7 @@ pub const BUDGET_WORDS: &[BudgetWords] = &[
 ];
 
 /// The faults that can name their nodes: the key in the budget, and the field's name and label.
-pub const TARGETS: [(&str, &str, StaticText); 2] = [
+pub(crate) const TARGETS: [(&str, &str, StaticText); 2] = [
     ("crash", "crash-of", StaticText::new("nodes that may crash", "可能崩溃的节点")),
     ("pause", "pause-of", StaticText::new("nodes that may pause", "可能暂停的节点")),
 ];
@@ -168,7 +168,7 @@ pub const MORE: [(&str, StaticText); 3] = [
     ("lose", StaticText::new("lost message", "丢失消息")),
 ];
 
-pub fn found_behind() -> LocalizedText {
+pub(crate) fn found_behind() -> LocalizedText {
     LocalizedText::new(
         "The model checker found a counterexample. Open it under “Model-check”.",
         "已找到反例，可在“模型检查”中打开。",
@@ -267,12 +267,12 @@ pub fn result(task: &Task, result: &PropertyResult, why: &Explanation, lang: Lan
 }
 
 /// Whether a property holds in a search that has not shown the effect of a rule that is off.
-pub fn is_inconclusive(task: &Task, result: &PropertyResult) -> bool {
+pub(crate) fn is_inconclusive(task: &Task, result: &PropertyResult) -> bool {
     result.verdict == Verdict::Holds && !task.report.check.unshown_rules().is_empty()
 }
 
 /// What a search has tried, as the sentence below its violation.
-pub fn found_with(task: &Task, lang: Lang) -> String {
+pub(crate) fn found_with(task: &Task, lang: Lang) -> String {
     let scope = task.report.check.scope(budget, lang);
     text!(lang, "Found with {scope}.", "搜索范围：{scope}。")
 }
@@ -394,7 +394,7 @@ fn found(task: &Task, lang: Lang) -> String {
 }
 
 /// `From 63 ms on, all 40 random continuations end in a violation. From 62 ms, 55% do.`
-pub fn inevitable(strip: &[ViolationShare], is_whole: bool, lang: Lang) -> String {
+pub(crate) fn inevitable(strip: &[ViolationShare], is_whole: bool, lang: Lang) -> String {
     if !is_whole {
         return WORKING.get(lang).to_string();
     }
@@ -437,6 +437,6 @@ fn shares_around(first: ViolationShare, before: Option<ViolationShare>, lang: La
 }
 
 /// Whether the task samples random continuations of a run, rather than searching the state space.
-pub fn tries_futures(task: &Task) -> bool {
+pub(crate) fn tries_futures(task: &Task) -> bool {
     matches!(task.request.task, SearchTask::Futures { .. })
 }

@@ -2,7 +2,7 @@
 
 mod cards;
 mod course;
-pub mod demo;
+pub(crate) mod demo;
 pub(crate) mod demo_figure;
 mod details;
 mod icons;

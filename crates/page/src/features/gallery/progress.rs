@@ -32,18 +32,18 @@ impl Progress {
         }
     }
 
-    pub fn is_under_way(&self) -> bool {
+    pub(crate) fn is_under_way(&self) -> bool {
         self.seen > 0 && self.next.is_some()
     }
 
     /// The story to continue with, or the first one once all were seen.
-    pub fn entrance(&self) -> Option<&'static str> {
+    pub(crate) fn entrance(&self) -> Option<&'static str> {
         self.next.or(self.first)
     }
 }
 
 /// Remembers a story that was seen, or a challenge that was solved.
-pub fn mark_seen(model: &mut Model, id: &str) -> Vec<Cmd> {
+pub(crate) fn mark_seen(model: &mut Model, id: &str) -> Vec<Cmd> {
     if has_seen(&model.gallery.seen, id) {
         return Vec::new();
     }
@@ -53,7 +53,7 @@ pub fn mark_seen(model: &mut Model, id: &str) -> Vec<Cmd> {
 }
 
 /// Remembers whether the prediction of a lesson was right. Only the first pick counts.
-pub fn mark_predicted(model: &mut Model, id: &str, is_right: bool) -> Vec<Cmd> {
+pub(crate) fn mark_predicted(model: &mut Model, id: &str, is_right: bool) -> Vec<Cmd> {
     if was_right(&model.gallery.seen, id).is_some() {
         return Vec::new();
     }

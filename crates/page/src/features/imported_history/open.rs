@@ -41,7 +41,7 @@ pub fn open(model: &mut Model, files: &[File]) -> Vec<Cmd> {
 }
 
 /// Opens a history that its tab has kept; `None` if it is damaged.
-pub fn reopen(model: &mut Model, file: ImportedFile) -> Option<Vec<Cmd>> {
+pub(crate) fn reopen(model: &mut Model, file: ImportedFile) -> Option<Vec<Cmd>> {
     // The last history need not be checked again.
     let last = model.imported_history.as_ref().and_then(|page| page.borrow().file());
     let is_last = last.is_some_and(|last| {

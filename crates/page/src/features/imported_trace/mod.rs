@@ -4,7 +4,7 @@ mod assumptions;
 mod controls;
 pub(crate) mod events;
 pub(crate) mod export;
-pub mod intro;
+pub(crate) mod intro;
 pub(crate) mod open;
 pub(crate) mod panel;
 mod reading;

@@ -52,7 +52,7 @@ fn next_frame(model: &mut Model, now_ms: f64) -> Vec<Cmd> {
     if model.finished() { Vec::new() } else { vec![Cmd::Simulate] }
 }
 
-pub fn advance_playhead(model: &mut Model, passed_ms: f64) {
+pub(crate) fn advance_playhead(model: &mut Model, passed_ms: f64) {
     let Some(now) = model.run().map(|run| run.playhead.time) else { return };
     let simulated = model.simulated();
     let Reach { time: mut reached, is_note, pace, due_ms } = reach(model, now, passed_ms);
@@ -161,7 +161,7 @@ pub fn take_in_progress(model: &mut Model) {
 
 /// Handles progress of the store's simulation. When a pending seek completes, the playhead is
 /// announced again, because screen readers heard only an intermediate position.
-pub fn follow_simulation(model: &mut Model) {
+pub(crate) fn follow_simulation(model: &mut Model) {
     let was_waiting = model.playback.seek_target.is_some_and(|time| time > Time::ZERO);
     take_in_progress(model);
     if was_waiting && model.playback.seek_target.is_none() && !model.playback.playing {
@@ -171,7 +171,7 @@ pub fn follow_simulation(model: &mut Model) {
 }
 
 /// Moves the playhead to where the page's address asks for, as soon as the run has come that far.
-pub fn go_to_start(model: &mut Model) {
+pub(crate) fn go_to_start(model: &mut Model) {
     let Some(run) = model.run() else { return };
     match model.options.start {
         Some(Start::Step(step)) if step > run.events && !run.finished => return,
@@ -184,7 +184,7 @@ pub fn go_to_start(model: &mut Model) {
 
 /// Once the run is finished, compares it with the engine epoch and trace hash in its link, and
 /// shows a banner if they differ. Another hash within the same epoch is a determinism bug.
-pub fn check_provenance(model: &mut Model) {
+pub(crate) fn check_provenance(model: &mut Model) {
     if !model.finished() {
         return;
     }
@@ -266,7 +266,7 @@ pub fn seek(model: &mut Model, time: Time) {
 }
 
 /// Pauses, and moves the playhead to just after `event`, before later events with the same time.
-pub fn seek_event(model: &mut Model, event: u32) {
+pub(crate) fn seek_event(model: &mut Model, event: u32) {
     let Some(run) = model.run() else { return };
     let outline = run.player.borrow().outline(event);
     let Some(time) = outline.map(|event| event.time) else { return };
@@ -277,7 +277,7 @@ pub fn seek_event(model: &mut Model, event: u32) {
 }
 
 /// Moves the playhead back from the end of its instant to `moment`, if that is in the same instant.
-pub fn seek_within_instant(model: &mut Model, moment: Moment) {
+pub(crate) fn seek_within_instant(model: &mut Model, moment: Moment) {
     let Some(run) = model.run() else { return };
     let next = run.player.borrow().outline(moment.applied);
     if moment < run.playhead && next.is_some_and(|it| it.time == run.playhead.time) {
@@ -286,7 +286,7 @@ pub fn seek_within_instant(model: &mut Model, moment: Moment) {
 }
 
 /// Moves the playhead to a moment of an earlier simulation of the same run.
-pub fn return_to(model: &mut Model, moment: Moment) {
+pub(crate) fn return_to(model: &mut Model, moment: Moment) {
     seek(model, moment.time);
     seek_within_instant(model, moment);
 }

@@ -10,6 +10,6 @@ pub(crate) mod file_name;
 pub(crate) mod gif_encoder;
 pub(crate) mod gif_recording;
 pub(crate) mod image_tab;
-pub mod import_export;
+pub(crate) mod import_export;
 pub mod paper;
 pub(crate) mod strings;

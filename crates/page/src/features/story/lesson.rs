@@ -46,7 +46,7 @@ fn has_shown_ending(Model { story, playback, generation, .. }: &Model) -> bool {
 
 /// The step that the button takes, with the time from which it plays. There is none after the last
 /// step, or before the open step has shown its point.
-pub fn next_step(model: &Model) -> Option<LessonStep> {
+pub(crate) fn next_step(model: &Model) -> Option<LessonStep> {
     let open = model.run()?.whole.as_ref()?;
     let Progress { steps, next } = progress(open, !model.edits.undo.is_empty())?;
     if next > 0 && !has_shown_ending(model) {

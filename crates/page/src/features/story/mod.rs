@@ -19,7 +19,7 @@ mod note_pieces;
 pub(crate) mod note_text;
 pub(crate) mod prediction;
 pub(crate) mod prediction_view;
-pub mod rule_switch;
+pub(crate) mod rule_switch;
 pub(crate) mod source;
 pub(crate) mod strings;
 pub mod update;

@@ -223,7 +223,7 @@ fn follow_note(model: &mut Model, at: Moment) {
 
 /// Remembers for a reload whether playback waits at notes. An unedited story of the gallery needs
 /// no mark in the address, because it waits by default.
-pub fn remember_pace(model: &Model) -> Vec<Cmd> {
+pub(crate) fn remember_pace(model: &Model) -> Vec<Cmd> {
     if model.place != Place::Run {
         return Vec::new();
     }

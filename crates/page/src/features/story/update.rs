@@ -24,7 +24,7 @@ use crate::state::story::{AnswerStage, PaceChoice, Reading, Restart, StoryMsg, V
 const SETTLING_MS: f64 = 800.0;
 
 /// Applies a playback message in a story, where steps and frames follow the notes.
-pub fn play_back(model: &mut Model, msg: PlaybackMsg) -> Vec<Cmd> {
+pub(crate) fn play_back(model: &mut Model, msg: PlaybackMsg) -> Vec<Cmd> {
     let is_playing = model.playback.playing;
     let explains = explained_step(model).is_some();
     match msg {
@@ -43,7 +43,7 @@ pub fn play_back(model: &mut Model, msg: PlaybackMsg) -> Vec<Cmd> {
 }
 
 /// Whether play follows the schedule of the story. An endless run goes on after it in plain time.
-pub fn is_paced(model: &Model) -> bool {
+pub(crate) fn is_paced(model: &Model) -> bool {
     let story = &model.story;
     let is_past = model.run().is_some_and(|run| run.playhead.time >= story.schedule.end);
     let runs_on = model.is_endless() && is_past && story.reading.is_none();
@@ -143,7 +143,7 @@ fn pick_pace(model: &mut Model, choice: PaceChoice) {
 }
 
 /// Begins or ends a presentation, which waits for its presenter.
-pub fn switch_presentation(model: &mut Model) -> Vec<Cmd> {
+pub(crate) fn switch_presentation(model: &mut Model) -> Vec<Cmd> {
     // A test has no story to present.
     if !model.has_test() {
         model.story.is_presented = !model.story.is_presented;
@@ -496,7 +496,7 @@ fn show_note(model: &mut Model, index: usize) {
 }
 
 /// Shows the note with this index among the author's.
-pub fn show_written_note(model: &mut Model, index: usize) {
+pub(crate) fn show_written_note(model: &mut Model, index: usize) {
     let mut written = model.story.notes().iter().enumerate().filter(|(_, note)| note.by_author);
     if let Some((place, _)) = written.nth(index) {
         show_note(model, place);
@@ -544,7 +544,7 @@ fn read_here(model: &mut Model) {
 
 /// Updates the violation's stage from the playhead: ahead before it, shown at it, and passed after
 /// it.
-pub fn follow_violation(model: &mut Model, at: Moment) {
+pub(crate) fn follow_violation(model: &mut Model, at: Moment) {
     let Some(violation) = &model.story.narration.violation else { return };
     let Some(Moment { applied: broken, .. }) = model.story.violation_stop() else {
         model.story.violation = ViolationStage::Ahead;

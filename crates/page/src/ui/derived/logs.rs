@@ -19,7 +19,7 @@ pub struct LogState {
     pub cells: Option<Rc<dyn Cells>>,
 }
 
-pub fn refresh(state: &mut LogState, model: &Model, run: &Run) {
+pub(crate) fn refresh(state: &mut LogState, model: &Model, run: &Run) {
     let (at, lang) = (run.playhead, model.settings.lang);
     let has_focus = model.run().is_some_and(|focused| std::ptr::eq(focused, run));
     let choice = if has_focus { model.selection.logs } else { LogChoice::default() };

@@ -27,7 +27,7 @@ pub fn request(
 }
 
 /// A request in words, with its time.
-pub fn request_at(
+pub(crate) fn request_at(
     cluster: &ClusterInfo,
     forms: &FormsByNode,
     timed: &TimedRequest,
@@ -42,12 +42,12 @@ pub fn ms(time: Time) -> String {
 }
 
 /// The millisecond in which a moment falls, as the timeline writes it.
-pub fn ms_whole(time: Time) -> String {
+pub(crate) fn ms_whole(time: Time) -> String {
     format!("{} ms", time.us() / 1_000)
 }
 
 /// A time with at most one decimal, so that it does not flicker while the run plays.
-pub fn ms_short(time: Time) -> String {
+pub(crate) fn ms_short(time: Time) -> String {
     let tenths = time.us() / 100;
     if tenths.is_multiple_of(10) {
         format!("{}", tenths / 10)
@@ -65,11 +65,11 @@ pub fn characters(count: usize, lang: Lang) -> String {
 }
 
 /// The label of the button that shows more of a long list, with the number of rows `left`.
-pub fn more_lines(left: usize, lang: Lang) -> String {
+pub(crate) fn more_lines(left: usize, lang: Lang) -> String {
     text!(lang, "Show more ({left} left)", "显示更多（还有 {left} 条）")
 }
 
-pub fn failed_at(cluster: &ClusterInfo, violation: &ViolationView, lang: Lang) -> String {
+pub(crate) fn failed_at(cluster: &ClusterInfo, violation: &ViolationView, lang: Lang) -> String {
     let at = violation.at;
     // A liveness goal is missed, not violated.
     let kind = cluster.properties.get(violation.property).map(|known| known.property.kind);
@@ -107,7 +107,7 @@ pub fn since(time: Time, lang: Lang) -> String {
 }
 
 /// The node and its remarks on an event; without remarks the event itself.
-pub fn event_with_notes(cluster: &ClusterInfo, event: &EventView) -> String {
+pub(crate) fn event_with_notes(cluster: &ClusterInfo, event: &EventView) -> String {
     let who = event.node.map(|node| faults::node_name(cluster, node)).unwrap_or_default();
     let what = if event.notes.is_empty() { event.text.clone() } else { notes(event) };
     format!("{who} {what}").trim_start().to_string()
@@ -137,6 +137,6 @@ pub fn chapter(docs: &str, chapter: &str, lang: Lang) -> String {
 }
 
 /// Two texts joined by a colon, such as the label of a control for one item of a list.
-pub fn act_on(act: &str, thing: &str, lang: Lang) -> String {
+pub(crate) fn act_on(act: &str, thing: &str, lang: Lang) -> String {
     text!(lang, "{act}: {thing}", "{act}：{thing}")
 }

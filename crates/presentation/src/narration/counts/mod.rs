@@ -42,7 +42,7 @@ pub enum Standing {
 
 impl Tally {
     /// Whether a fault has cut it short, or kept a node out of it.
-    pub fn is_faulted(&self) -> bool {
+    pub(crate) fn is_faulted(&self) -> bool {
         self.standing == Standing::Crashed || self.missing.iter().any(|(_, why)| why.is_fault())
     }
 
@@ -56,7 +56,7 @@ impl Tally {
     }
 
     /// Whether the replies, with those that came too late, report different things.
-    pub fn has_differing_reports(&self) -> bool {
+    pub(crate) fn has_differing_reports(&self) -> bool {
         let mut reports: Vec<&Report> = self.count.counted.iter().map(|(_, it)| it).collect();
         for (_, why) in &self.missing {
             if let Absence::Late { report, .. } = why {

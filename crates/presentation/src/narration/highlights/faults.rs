@@ -29,7 +29,7 @@ pub fn fault_sentence(player: &dyn Player, event: u32) -> Option<LocalizedText> 
 }
 
 /// Faults that share a highlight at `at`, as a sentence without its full stop.
-pub fn faults_sentence(player: &dyn Player, faults: &[&Fault], at: At) -> LocalizedText {
+pub(crate) fn faults_sentence(player: &dyn Player, faults: &[&Fault], at: At) -> LocalizedText {
     titles(player, faults, at).1
 }
 
@@ -172,7 +172,7 @@ pub fn is_cut(fault: &Fault) -> bool {
     matches!(fault, Fault::Partition { .. } | Fault::Cut { .. } | Fault::CutOneWay { .. })
 }
 
-pub fn is_repair(fault: &Fault) -> bool {
+pub(crate) fn is_repair(fault: &Fault) -> bool {
     matches!(
         fault,
         Fault::Restart { .. }

@@ -263,7 +263,7 @@ impl Highlights {
     }
 
     /// The most important highlight of an event.
-    pub fn best_at(&self, event: u32) -> Option<&Highlight> {
+    pub(crate) fn best_at(&self, event: u32) -> Option<&Highlight> {
         self.at(event).iter().min_by_key(|highlight| highlight.rank)
     }
 

@@ -31,7 +31,7 @@
 
 pub mod acceptor;
 mod messages;
-pub mod participant;
+pub(crate) mod participant;
 mod progress;
 pub mod stories;
 pub mod view;
@@ -145,7 +145,7 @@ impl PaxosCommit {
     }
 
     /// Whether the node is an acceptor but no coordinator.
-    pub fn is_own_acceptor(&self, node: NodeId) -> bool {
+    pub(crate) fn is_own_acceptor(&self, node: NodeId) -> bool {
         node.0 >= self.roles.count()
     }
 }

@@ -2,13 +2,13 @@
 //! write-ahead log, the nodes' roles, and the observer that checks the outcomes. Each protocol adds
 //! its own way of reaching the decision.
 
-pub mod bank;
+pub(crate) mod bank;
 pub mod log;
 mod notes;
 mod observer;
 pub(crate) mod sentence;
 mod summary;
-pub mod transaction;
+pub(crate) mod transaction;
 pub mod view;
 mod votes;
 
@@ -160,11 +160,11 @@ impl Roles {
         self.coordinators + self.participants
     }
 
-    pub fn is_coordinator(self, node: NodeId) -> bool {
+    pub(crate) fn is_coordinator(self, node: NodeId) -> bool {
         node.0 < self.coordinators
     }
 
-    pub fn coordinator_ids(self) -> impl Iterator<Item = NodeId> {
+    pub(crate) fn coordinator_ids(self) -> impl Iterator<Item = NodeId> {
         (0..self.coordinators).map(NodeId)
     }
 
@@ -177,7 +177,7 @@ impl Roles {
         node.0.saturating_sub(self.coordinators)
     }
 
-    pub fn participant_ids(self) -> impl Iterator<Item = NodeId> {
+    pub(crate) fn participant_ids(self) -> impl Iterator<Item = NodeId> {
         (self.coordinators..self.count()).map(NodeId)
     }
 
@@ -242,7 +242,7 @@ const DOUBLINGS_MAX: u32 = 2;
 
 /// Returns a randomized wait with exponential backoff: `us`, doubled for each of the first few
 /// attempts, plus up to a quarter of `us`.
-pub fn backed_off(us: u64, attempts: u32) -> Span {
+pub(crate) fn backed_off(us: u64, attempts: u32) -> Span {
     let least = us << attempts.min(DOUBLINGS_MAX);
     Span::between(least, least + us / 4)
 }

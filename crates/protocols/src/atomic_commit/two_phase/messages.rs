@@ -34,7 +34,7 @@ pub enum Timer {
 impl Message {
     /// Returns the opposite decision, which a Byzantine node may send instead, or `None` if the
     /// message is not a decision.
-    pub fn other_decision(&self) -> Option<Message> {
+    pub(crate) fn other_decision(&self) -> Option<Message> {
         let Message::Decision(transaction, outcome) = self else { return None };
         let other = if *outcome == Outcome::Commit { Outcome::Abort } else { Outcome::Commit };
         Some(Message::Decision(*transaction, other))

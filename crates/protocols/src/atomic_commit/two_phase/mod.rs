@@ -66,9 +66,9 @@
 //!
 //! The caveats are in `protocol.toml`.
 
-pub mod coordinator;
+pub(crate) mod coordinator;
 mod messages;
-pub mod participant;
+pub(crate) mod participant;
 mod progress;
 pub mod stories;
 pub mod view;

@@ -9,7 +9,7 @@ use crate::register_clients::view::value_word;
 use crate::register_clients::{key_name, view as clients};
 
 pub const SERVER: StaticText = StaticText::new("server", "服务器");
-pub const MONITOR: StaticText = StaticText::new("monitor", "监视器");
+pub(crate) const MONITOR: StaticText = StaticText::new("monitor", "监视器");
 
 /// How the copies are kept, which is decided by who has to have them before a client is answered.
 pub const fn manner(acknowledge: Acknowledge) -> ReplicationScheme {

@@ -8,7 +8,7 @@ pub use crate::facts::chain::{PROPERTIES, STATE_LABELS};
 use crate::register_clients::view::value_word;
 use crate::register_clients::{key_name, view as clients};
 
-pub const MANNER: ReplicationScheme = ReplicationScheme {
+pub(crate) const MANNER: ReplicationScheme = ReplicationScheme {
     name: StaticText::new("Chain", "链式复制"),
     order: StaticText::new(
         "head to tail, then the tail acknowledges",
@@ -16,7 +16,7 @@ pub const MANNER: ReplicationScheme = ReplicationScheme {
     ),
 };
 pub const SERVER: StaticText = StaticText::new("server", "服务器");
-pub const MASTER: StaticText = StaticText::new("master", "管理者");
+pub(crate) const MASTER: StaticText = StaticText::new("master", "管理者");
 
 pub(crate) fn note(note: Note) -> LocalizedText {
     let zh = match note {

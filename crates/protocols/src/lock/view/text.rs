@@ -7,8 +7,8 @@ use splitbrain_presentation::request_form::{Entry, RequestField, RequestForm, Re
 pub use crate::facts::lock::{PROPERTIES, STATE_LABELS};
 use crate::lock::{Finding, Kind, Note, Owner};
 
-pub const LOCK_SERVICE: StaticText = StaticText::new("lock service", "锁服务");
-pub const LOCK_NODE: StaticText = StaticText::new("lock node", "锁节点");
+pub(crate) const LOCK_SERVICE: StaticText = StaticText::new("lock service", "锁服务");
+pub(crate) const LOCK_NODE: StaticText = StaticText::new("lock node", "锁节点");
 pub const STORAGE: StaticText = StaticText::new("storage", "存储");
 
 /// What a client is asked for: one piece of work that needs the lock.

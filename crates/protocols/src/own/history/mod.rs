@@ -7,7 +7,7 @@
 mod anomalies;
 mod check;
 pub mod levels;
-pub mod observer;
+pub(crate) mod observer;
 pub mod records;
 
 use std::sync::Arc;

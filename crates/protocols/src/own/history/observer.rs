@@ -16,8 +16,8 @@ use crate::own::observer::{Finding, Memory, bit};
 use crate::own::program::NamedProgram;
 
 /// What the finding [`FIRST_READ`] is evidence of. Without it no level has been put to the test.
-pub const HAS_READ: Property = Property::safety("the history has a read");
-pub const FIRST_READ: StaticText =
+pub(crate) const HAS_READ: Property = Property::safety("the history has a read");
+pub(crate) const FIRST_READ: StaticText =
     StaticText::new("the history has its first completed read", "历史中有了第一次完成的读取");
 
 /// What it costs to look a transaction up, in steps, besides one for every few that there are.
@@ -76,7 +76,7 @@ pub fn observe(
 }
 
 /// Returns the steps that this took, or the error in a record.
-pub fn take_records(
+pub(crate) fn take_records(
     program: &NamedProgram,
     history: &mut History,
     world: &dyn WorldView<OwnProtocol>,

@@ -11,15 +11,15 @@ use crate::replicated_log::LogFinding;
 pub use crate::replicated_log::{EXACTLY_ONCE, STATE_MACHINES};
 
 /// Election Safety: no term has two leaders, not even one after the other.
-pub const ONE_LEADER: Property = Property::safety("One leader");
+pub(crate) const ONE_LEADER: Property = Property::safety("One leader");
 /// If two logs have an entry of the same term at an index, they are the same up to it.
-pub const LOG_MATCHING: Property = Property::safety("Log matching");
+pub(crate) const LOG_MATCHING: Property = Property::safety("Log matching");
 /// A leader has every entry that was committed in an earlier term.
-pub const COMPLETENESS: Property = Property::safety("Completeness");
+pub(crate) const COMPLETENESS: Property = Property::safety("Completeness");
 /// Committed entries stay on the disks of a majority.
 pub const DURABLE: Property = Property::safety("Durable");
 /// A server takes nothing for committed that is not.
-pub const HONEST: Property = Property::safety("Honest commits");
+pub(crate) const HONEST: Property = Property::safety("Honest commits");
 
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Finding {

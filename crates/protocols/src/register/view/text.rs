@@ -4,4 +4,4 @@ use splitbrain_base::lang::StaticText;
 
 pub use crate::facts::register::STATE_LABELS;
 
-pub const REPLICA: StaticText = StaticText::new("replica", "副本");
+pub(crate) const REPLICA: StaticText = StaticText::new("replica", "副本");

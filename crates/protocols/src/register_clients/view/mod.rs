@@ -30,7 +30,7 @@ pub const WRITE: StaticText = StaticText::new("write", "写");
 pub const READ: StaticText = StaticText::new("read", "读");
 pub const WRITTEN: RequestField =
     RequestField { name: StaticText::new("Value to write", "写入的值"), entry: Entry::Number };
-pub const NEW_VALUE: StaticText = StaticText::new(
+pub(crate) const NEW_VALUE: StaticText = StaticText::new(
     "Use a value that hasn’t been written yet, so that each read identifies the write it saw.",
     "请使用还没写入过的值，这样才能看出每次读取读到的是哪次写入。",
 );
@@ -69,7 +69,7 @@ pub fn forms() -> Vec<RequestForm> {
 }
 
 /// What a client does, or what it was told last.
-pub fn doing(session: &Session) -> Option<LocalizedText> {
+pub(crate) fn doing(session: &Session) -> Option<LocalizedText> {
     let Some(Access { key, action }) = session.open else { return done(session.answered?) };
     let key = key_name(key);
     Some(match action {
@@ -159,7 +159,7 @@ pub fn finding(broken: IllegalResponse) -> LocalizedText {
 }
 
 /// The same with the client's own name.
-pub fn finding_of(client: &str, broken: IllegalResponse) -> LocalizedText {
+pub(crate) fn finding_of(client: &str, broken: IllegalResponse) -> LocalizedText {
     let IllegalResponse { access, why, .. } = broken;
     let key = key_name(access.key);
     let value = value_word(access.action.result()).zh;

@@ -17,7 +17,7 @@ use crate::schedules::models::{FaultModel, Liveness, Timing};
 /// The name of the failure in which nothing happens although the observer expects progress.
 pub const STALL: &str = "stall";
 /// The name of the failure in which the observer rules out progress although all is healed.
-pub const EXCUSED_STALL: &str = "excused stall";
+pub(crate) const EXCUSED_STALL: &str = "excused stall";
 
 /// How many of the protocol's stall timeouts a run may wait. Timeouts are random, so elections can
 /// fail several times in a row.

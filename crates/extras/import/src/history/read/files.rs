@@ -95,7 +95,7 @@ impl Places {
         self.numbers = Some((what, numbers));
     }
 
-    pub fn has_several_files(&self) -> bool {
+    pub(crate) fn has_several_files(&self) -> bool {
         !self.files.is_empty()
     }
 

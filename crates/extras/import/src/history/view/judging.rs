@@ -13,7 +13,7 @@ use crate::history::view::limits::{Cause, Limits, Open};
 use crate::history::view::model::Model;
 use crate::history::view::prepare::prepare;
 use crate::history::view::proof::answer;
-use crate::history::view::verdicts::{Checked, Stage, Verdicts};
+use crate::history::view::verdicts::{Checked, Verdicts};
 use crate::history::view::{
     Axis, Choices, ImportedHistory, Key, Setup, Status, levels, skipped, transactions,
 };
@@ -28,9 +28,6 @@ pub struct Judging {
     model: Model,
     setup: Setup,
     keys: Keys,
-    /// For [`Judging::judge_next_key`]: the verdicts, and how many keys it has handed out.
-    verdicts: Verdicts,
-    keys_judged: usize,
 }
 
 /// The caller's side of a running check.
@@ -56,8 +53,7 @@ impl Judging {
             transactions::validate(&history, &setup)?;
         }
         let keys = by_key(&history, model);
-        let verdicts = Verdicts::canceled(keys.len());
-        Ok(Judging { history, model, setup, keys, verdicts, keys_judged: 0 })
+        Ok(Judging { history, model, setup, keys })
     }
 
     /// Checks all keys and levels.
@@ -72,29 +68,13 @@ impl Judging {
         without_clock(&Check { history, model: *model, setup, keys, limits })
     }
 
-    /// Advances the count of judged keys, and returns whether a key was left. The first call checks
-    /// all keys, with the default limits; use [`Judging::check`] for real progress.
-    pub fn judge_next_key(&mut self) -> bool {
-        if self.verdicts.stage != Stage::Done {
-            self.verdicts = self.check_without_clock(Limits::default());
-        }
-        let has_next = self.keys_judged < self.keys.len();
-        self.keys_judged += usize::from(has_next);
-        has_next
-    }
-
-    /// How many operations [`Judging::judge_next_key`] has judged.
-    pub fn operations_judged(&self) -> usize {
-        self.keys[..self.keys_judged].iter().map(|(_, operations)| operations.len()).sum()
-    }
-
     pub fn operations(&self) -> usize {
         self.history.operations.len()
     }
 
-    /// The history with the verdicts of [`Judging::judge_next_key`].
-    pub fn finish(mut self) -> ImportedHistory {
-        let verdicts = std::mem::take(&mut self.verdicts);
+    /// The history without a verdict on any key.
+    pub(crate) fn unjudged(self) -> ImportedHistory {
+        let verdicts = Verdicts::canceled(self.keys.len());
         self.finish_with(&verdicts)
     }
 
@@ -149,7 +129,7 @@ impl ImportedHistory {
     }
 
     /// Returns the verdicts at all levels, and checks them if that has not been done.
-    pub fn judge_levels(&self, choices: &Choices) -> Vec<LevelStatus> {
+    pub(crate) fn judge_levels(&self, choices: &Choices) -> Vec<LevelStatus> {
         if !self.levels.is_empty() || self.offered().len() == 1 {
             return self.levels.clone();
         }
@@ -194,7 +174,7 @@ impl ImportedHistory {
 
     /// Like [`ImportedHistory::open_key`], for the level at this index of
     /// [`ImportedHistory::levels`].
-    pub fn open_level(&self, level: usize) -> Option<Open> {
+    pub(crate) fn open_level(&self, level: usize) -> Option<Open> {
         self.open_levels.get(level).copied().flatten()
     }
 

@@ -55,21 +55,7 @@ pub struct Step {
     pub asked: usize,
 }
 
-/// Explains violations among some operations of a history, which the judge numbers from 0.
-pub struct Explainer<'a> {
-    pub operations: &'a [Operation],
-    pub chosen: &'a [usize],
-}
-
-impl Explainer<'_> {
-    /// Builds the proof of a violation. `answers` are the responses that would have been legal.
-    pub fn proof(&self, broken: &Break, answers: Option<Responses<String>>) -> Proof {
-        let Explainer { operations, chosen } = *self;
-        ProofWriter { operations, chosen, places: &Places::default() }.proof(broken, answers)
-    }
-}
-
-/// An [`Explainer`] that knows how the places of its files are named.
+/// Writes the proof of a violation, with the places of its operations as their files name them.
 pub(super) struct ProofWriter<'a> {
     pub operations: &'a [Operation],
     pub chosen: &'a [usize],
@@ -230,7 +216,7 @@ pub fn cut(text: &str) -> String {
 }
 
 /// Returns the label of an operation's bar, such as `→3` for a read and `←3` for a write.
-pub fn bar_text(operation: &Operation) -> String {
+pub(crate) fn bar_text(operation: &Operation) -> String {
     let value = value_text(operation);
     match operation.function.as_str() {
         "acquire" | "release" | "delete" | "transfer" | "inc" | "dec" => operation.function.clone(),

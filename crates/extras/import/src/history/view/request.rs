@@ -39,7 +39,7 @@ pub fn request(text: &str, choices: &Choices) -> String {
 /// Answers a request; `None` if it is damaged or holds no history.
 pub fn reply(request: &str) -> Option<String> {
     let Request { text, choices } = decode(request)?;
-    let judged = Judging::new(read(&text, None).ok()?, &choices).ok()?.finish();
+    let judged = Judging::new(read(&text, None).ok()?, &choices).ok()?.unjudged();
     let levels = judged.judge_levels(&choices).into_iter().map(|level| level.standing).collect();
     Some(encode(&Reply { heading: heading(&text, &choices), levels }))
 }

@@ -41,7 +41,7 @@ impl LeftOut {
     }
 
     /// Counts `count` lines that belong to no event, of which `first` is the first.
-    pub fn add_lines(&mut self, first: usize, count: u32) {
+    pub(crate) fn add_lines(&mut self, first: usize, count: u32) {
         if self.lines == 0 && count > 0 {
             self.first_line = first as u32;
         }
@@ -50,7 +50,7 @@ impl LeftOut {
 
     /// Counts the unlogged events of a host between two logged ones, whose own counts are `before`
     /// and `after`.
-    pub fn add_unlogged(&mut self, host: &str, before: u64, after: u64) {
+    pub(crate) fn add_unlogged(&mut self, host: &str, before: u64, after: u64) {
         let count = after.saturating_sub(before + 1);
         if count > 0 {
             self.first_unlogged.get_or_insert_with(|| (host.to_string(), before + 1));

@@ -69,7 +69,7 @@ impl Origin {
     }
 
     /// Whether several files of this format make one trace.
-    pub fn is_joinable(self) -> bool {
+    pub(crate) fn is_joinable(self) -> bool {
         !self.has_states() && self != Origin::Events
     }
 }

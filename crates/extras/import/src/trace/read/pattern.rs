@@ -49,7 +49,7 @@ impl StepBudget {
     }
 
     /// The budget for texts of this total length.
-    pub fn for_bytes(bytes: usize) -> StepBudget {
+    pub(crate) fn for_bytes(bytes: usize) -> StepBudget {
         StepBudget(STEPS + STEPS_PER_BYTE * bytes as u64)
     }
 }

@@ -135,7 +135,7 @@ impl<'a> Reporter<'a> {
     }
 
     /// The user's override, which must be one of `choices`.
-    pub fn given_among<T: AsRef<str>>(
+    pub(crate) fn given_among<T: AsRef<str>>(
         &self,
         setting: Setting,
         choices: &[T],
@@ -172,7 +172,7 @@ impl<'a> Reporter<'a> {
     }
 
     /// Like [`Reporter::note`], for a note that names an option.
-    pub fn advise(
+    pub(crate) fn advise(
         &self,
         kind: &'static str,
         count: usize,
@@ -195,15 +195,15 @@ impl<'a> Reporter<'a> {
         }
     }
 
-    pub fn set_times(&self, times_ns: Vec<u64>) {
+    pub(crate) fn set_times(&self, times_ns: Vec<u64>) {
         self.report.borrow_mut().times_ns = times_ns;
     }
 
-    pub fn set_kinds(&self, kinds: BTreeMap<(u32, u32), String>) {
+    pub(crate) fn set_kinds(&self, kinds: BTreeMap<(u32, u32), String>) {
         self.report.borrow_mut().kinds = kinds;
     }
 
-    pub fn set_constant_lanes(&self, lanes: Vec<usize>) {
+    pub(crate) fn set_constant_lanes(&self, lanes: Vec<usize>) {
         self.report.borrow_mut().constant_lanes = lanes;
     }
 
@@ -225,7 +225,11 @@ impl<'a> Reporter<'a> {
 }
 
 /// The error for an override that names nothing in the trace.
-pub fn unknown_value<T: AsRef<str>>(setting: Setting, value: &str, choices: &[T]) -> TraceError {
+pub(crate) fn unknown_value<T: AsRef<str>>(
+    setting: Setting,
+    value: &str,
+    choices: &[T],
+) -> TraceError {
     let choices = listed(choices);
     TraceError::whole(Problem::UnknownValue { setting, value: value.to_string(), choices })
 }

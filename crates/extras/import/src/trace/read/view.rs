@@ -107,7 +107,7 @@ impl Trace {
     }
 
     /// Returns a copy of the trace without events and messages.
-    pub fn without_events(&self) -> Trace {
+    pub(crate) fn without_events(&self) -> Trace {
         Trace {
             origin: self.origin,
             hosts: self.hosts.clone(),

@@ -2,7 +2,7 @@
 //! part of a list, and is no address, is refused.
 
 mod brackets;
-pub mod changes;
+pub(crate) mod changes;
 mod doubts;
 mod names;
 mod runs;

@@ -3,7 +3,7 @@
 mod batch;
 mod grid;
 mod panel;
-pub mod route;
+pub(crate) mod route;
 mod strings;
 #[cfg(test)]
 mod tests;

@@ -2,4 +2,4 @@
 
 use splitbrain_base::lang::StaticText;
 
-pub const ACCEPTOR: StaticText = StaticText::new("acceptor", "接受者");
+pub(crate) const ACCEPTOR: StaticText = StaticText::new("acceptor", "接受者");

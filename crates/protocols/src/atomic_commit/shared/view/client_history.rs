@@ -9,7 +9,7 @@ use crate::atomic_commit::shared::{Answer, CommitProtocol, Note, Outcome};
 
 /// A client is told what its transaction found in each account, and in which version. That is
 /// settled when a participant has the locks and votes.
-pub fn request_steps<P>(config: &P, of: &Reaction<P>) -> Vec<RequestStep>
+pub(crate) fn request_steps<P>(config: &P, of: &Reaction<P>) -> Vec<RequestStep>
 where
     P: CommitProtocol<Request = RequestText, Response = Answer>,
 {

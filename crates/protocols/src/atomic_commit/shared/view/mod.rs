@@ -43,7 +43,7 @@ pub(crate) enum Variant {
     PaxosCommit,
 }
 
-pub fn cast_node(roles: Roles, id: NodeId) -> ClusterNode {
+pub(crate) fn cast_node(roles: Roles, id: NodeId) -> ClusterNode {
     let (role, hue) = if roles.is_coordinator(id) {
         (words::COORDINATOR, Hue::Green)
     } else {
@@ -53,7 +53,7 @@ pub fn cast_node(roles: Roles, id: NodeId) -> ClusterNode {
 }
 
 /// Each coordinator with each participant, and the participants among each other.
-pub fn all_pairs(roles: Roles) -> Vec<(NodeId, NodeId)> {
+pub(crate) fn all_pairs(roles: Roles) -> Vec<(NodeId, NodeId)> {
     let mut pairs = Vec::new();
     for (one, other) in roles.participant_ids().flat_map(|p| (0..p.0).map(move |o| (NodeId(o), p)))
     {
@@ -86,7 +86,7 @@ pub fn written(before: &Log, after: &Log, naming: Naming) -> Option<Written> {
     Some(Written { name: LocalizedText { en, zh }, work: Some(id.to_string()) })
 }
 
-pub fn response_text(Answer { id, outcome }: &Answer, naming: Naming) -> String {
+pub(crate) fn response_text(Answer { id, outcome }: &Answer, naming: Naming) -> String {
     match labels::name(*id, naming) {
         Some(id) => format!("{id} {outcome}"),
         None => outcome.to_string(),
@@ -154,7 +154,7 @@ pub(crate) fn progress_text<P: CommitProtocol>(
 }
 
 /// Who is blocked; how, the list of the blocked says.
-pub fn blocked_text(roles: Roles, list: &[Blocked]) -> LocalizedText {
+pub(crate) fn blocked_text(roles: Roles, list: &[Blocked]) -> LocalizedText {
     let names = |is_down: bool| {
         let mut names: Vec<String> = Vec::new();
         for one in list.iter().filter(|one| one.is_down == is_down) {

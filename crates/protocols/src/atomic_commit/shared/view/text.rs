@@ -11,8 +11,8 @@ use crate::atomic_commit::shared::{Finding, Note, Outcome, Values};
 pub use crate::facts::atomic_commit::caveats::TOLD_WITH_THE_ANSWER;
 pub use crate::facts::atomic_commit::{PROPERTIES, STATE_LABELS};
 
-pub const COORDINATOR: StaticText = StaticText::new("coordinator", "协调者");
-pub const PARTICIPANT: StaticText = StaticText::new("participant", "参与者");
+pub(crate) const COORDINATOR: StaticText = StaticText::new("coordinator", "协调者");
+pub(crate) const PARTICIPANT: StaticText = StaticText::new("participant", "参与者");
 
 pub(super) fn verb(outcome: &Outcome) -> StaticText {
     match outcome {

@@ -3,7 +3,7 @@
 
 mod clock_line;
 mod clock_log;
-pub mod console_spans;
+pub(crate) mod console_spans;
 mod executions;
 mod inspected;
 mod itf;
@@ -153,7 +153,7 @@ pub fn has_trace_format(text: &str) -> bool {
 }
 
 /// Whether files in these two formats make one trace. All formats of spans have one reader.
-pub fn can_join(one: &str, other: &str) -> bool {
+pub(crate) fn can_join(one: &str, other: &str) -> bool {
     let has_spans =
         |name| FORMATS.iter().any(|format| format.name == name && format.origin.has_spans());
     one == other || (has_spans(one) && has_spans(other))

@@ -91,7 +91,7 @@ fn sentence(text: &str) -> Option<Sentence<'_>> {
 }
 
 /// Gives Raft's lines their member as a field. Returns that field if nothing else names the lanes.
-pub fn add_members(
+pub(crate) fn add_members(
     events: &mut [LogEvent],
     host: Option<&str>,
     report: &Reporter,
@@ -116,7 +116,7 @@ pub fn add_members(
 }
 
 /// The ends of the messages that the log states; `None` if it is not etcd's.
-pub fn endpoints(log: &mut Log) -> Option<Vec<Endpoint>> {
+pub(crate) fn endpoints(log: &mut Log) -> Option<Vec<Endpoint>> {
     let events = log.events.iter().enumerate();
     let found: Vec<_> =
         events.filter_map(|(at, event)| Some((at, sentence(&event.text)?))).collect();

@@ -16,7 +16,7 @@ use crate::trace::read::report::Reporter;
 use crate::trace::read::trace::FileStart;
 
 /// The lane of events that name no host.
-pub const ONLY_HOST: &str = "log";
+pub(crate) const ONLY_HOST: &str = "log";
 /// The field with the name that begins a line of a plain log.
 pub const NODE: &str = "node";
 const SPECIAL: [&str; 3] = [FROM_FILE, FROM_MESSAGE, NONE];
@@ -56,7 +56,7 @@ pub fn is_host(path: &str) -> bool {
 
 /// Sets the host of every event. `fixed` is the reader's own choice. An event that names no host
 /// is left out, unless `keeps_all` is set.
-pub fn assign(
+pub(crate) fn assign(
     log: &mut Log,
     columns: &Columns,
     peers: &Peers,
@@ -227,7 +227,7 @@ fn file_of(event: &LogEvent, files: &[FileStart]) -> usize {
 
 /// Whether these fields name the node that wrote each file: nearly all lines of a file have them,
 /// with the same value, and that is not the name of another file. Otherwise they may name peers.
-pub fn names_files(events: &[LogEvent], paths: &[String], files: &[FileStart]) -> bool {
+pub(crate) fn names_files(events: &[LogEvent], paths: &[String], files: &[FileStart]) -> bool {
     let mut lines = vec![(0, 0); files.len()];
     let mut names: Vec<BTreeSet<Vec<&str>>> = vec![BTreeSet::new(); files.len()];
     for event in events {

@@ -2,18 +2,18 @@
 //! and the time, and finding the messages.
 
 mod arrows;
-pub mod calendar;
+pub(crate) mod calendar;
 mod clock_fields;
-pub mod columns;
-pub mod endpoints;
+pub(crate) mod columns;
+pub(crate) mod endpoints;
 mod etcd;
 pub mod header;
 pub mod lanes;
-pub mod listed_clocks;
-pub mod matching;
+pub(crate) mod listed_clocks;
+pub(crate) mod matching;
 pub mod prose;
 mod texts;
-pub mod times;
+pub(crate) mod times;
 pub mod untimed;
 
 use crate::trace::read::clocks::{self, Log};

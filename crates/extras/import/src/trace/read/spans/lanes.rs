@@ -9,7 +9,7 @@ use crate::trace::read::report::{Reporter, unknown_value};
 use crate::trace::read::spans::span::{SERVICE, Span, field};
 
 /// The attributes that tell instances apart in OpenTelemetry, Jaeger and Zipkin, the best first.
-pub const INSTANCES: [&str; 12] = [
+pub(crate) const INSTANCES: [&str; 12] = [
     "service.instance.id",
     "k8s.pod.name",
     "host.name",
