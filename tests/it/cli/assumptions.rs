@@ -36,6 +36,28 @@ fn verdict(script: &str, options: &[&str]) -> Value {
 }
 
 #[test]
+fn a_pass_says_that_a_rule_of_the_script_is_off() {
+    let script = |once: bool, asks: &str| {
+        format!(
+            "rule \"Once — ignore a repeated request\": once = {once}
+            node A {{ let n = 0\n on request {{ if !once || n == 0 {{ n = n + 1 }} }} }}
+            always \"at most one\": A.n <= 1\n{asks}\nsearch crash=1"
+        )
+    };
+    let (once, twice) = ("ask A at 5", "ask A at 5\nask A at 9");
+    for (is_on, asks, status, warns) in
+        [(false, once, 0, true), (true, once, 0, false), (false, twice, 1, false)]
+    {
+        let (found, text) = on_script("check", &script(is_on, asks), &[]);
+        assert_eq!(
+            (found, text.contains("once=false turns off “Once”")),
+            (status, warns),
+            "{text}"
+        );
+    }
+}
+
+#[test]
 fn a_queue_of_requests_is_named_and_lifting_it_finds_the_overdraft() {
     let queued = design("two-withdrawals");
     let (status, told) = on_script("check", &queued, &[]);

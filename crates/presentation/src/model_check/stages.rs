@@ -92,10 +92,9 @@ fn searched<P: ProtocolView>(
 ) -> Result<Subject<P>, ScenarioError> {
     let protocol = subject.setup()?.protocol;
     let params = &mut subject.scenario.params;
-    if scope.budget.faults.crashes > 0 || scope.budget.faults.torn_writes > 0 {
-        if let Some(script) = protocol.script() {
-            script.weaken_disk(params);
-        }
+    let may_crash = scope.budget.faults.crashes > 0 || scope.budget.faults.torn_writes > 0;
+    if may_crash && let Some(script) = protocol.script() {
+        script.weaken_disk(params);
     }
     Ok(subject)
 }

@@ -81,10 +81,7 @@ fn a_violation_has_one_verdict_and_one_button() {
     assert_eq!(document.count("dialog details[open]"), 0);
     let unfolded =
         document.count("dialog .explore button") - document.count("dialog details button");
-    assert_eq!(
-        (unfolded, document.texts("dialog .primary")),
-        (1, vec!["Open counterexample".into()])
-    );
+    assert_eq!((unfolded, document.texts("dialog .primary")), (1, vec!["Open counterexample"]));
 }
 
 /// Checks a link without faults.

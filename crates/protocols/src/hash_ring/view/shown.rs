@@ -30,8 +30,7 @@ pub fn owned_keys(ring: &HashRing, me: NodeId, state: &State) -> LocalizedText {
 }
 
 pub fn node(ring: &HashRing, me: NodeId, state: Option<&State>, _: &Record) -> Shown {
-    let mut shown = Shown::default();
-    shown.tint = Some(Tint::None);
+    let mut shown = Shown { tint: Some(Tint::None), ..Shown::default() };
     let Some(state) = state else { return shown };
     if state.placing.weight(me).is_some() {
         let owned = owned_keys(ring, me, state);

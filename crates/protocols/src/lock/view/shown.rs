@@ -81,11 +81,11 @@ fn lease(lock: &DistributedLock, until_us: u64, token: Token) -> Lease {
 }
 
 fn of_client(lock: &DistributedLock, client: &Client) -> Shown {
-    let mut shown = Shown::default();
-    shown.detail = Some(match client.tasks.first() {
+    let detail = match client.tasks.first() {
         Some(value) => localized!("to write “{value}”", "要写入 “{value}”"),
         None => localized!("idle", "空闲"),
-    });
+    };
+    let mut shown = Shown { detail: Some(detail), ..Shown::default() };
     if let Phase::Acquiring { granted, .. } = &client.phase {
         shown.status = Some(localized!("Wants the lock", "申请锁"));
         let count = Count::new(GRANTS_NOUN, lock.quorum(), lock.lock_node_ids().collect());

@@ -32,7 +32,7 @@ pub fn warnings(script: &Program, uncovered: Vec<Uncovered>) -> Vec<Warning> {
             "脚本会处理请求，但没有发出请求的“ask”行"
         ),
     });
-    let never_ran = uncovered.into_iter().filter_map(|part| {
+    let never_ran = uncovered.into_iter().map(|part| {
         let (range, text) = match part {
             Uncovered::Handler { role, name, range } => {
                 (range, localized!("\"{name}\" of {role} never ran", "{role} 的“{name}”从未执行"))
@@ -46,7 +46,7 @@ pub fn warnings(script: &Program, uncovered: Vec<Uncovered>) -> Vec<Warning> {
                 (condition, text)
             }
         };
-        Some(Warning { kind: WarningKind::NeverRan, line: line(range), text })
+        Warning { kind: WarningKind::NeverRan, line: line(range), text }
     });
     unasked.into_iter().chain(never_ran).collect()
 }

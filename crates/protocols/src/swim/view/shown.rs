@@ -31,8 +31,7 @@ pub fn slots(_: &Swim, _: NodeId, _: &[&<Swim as Protocol>::Request]) -> Slots {
 }
 
 pub fn node(_: &Swim, _: NodeId, state: Option<&State>, _: &Option<u32>) -> Shown {
-    let mut shown = Shown::default();
-    shown.tint = Some(Tint::None);
+    let mut shown = Shown { tint: Some(Tint::None), ..Shown::default() };
     let Some(state) = state else { return shown };
     let entries = state.members.entries();
     let doubted =

@@ -144,8 +144,7 @@ fn a_read_of_a_later_write_violates_only_real_time() {
     assert!(matches!((violated.operation, &violated.reason), (0, Violation::Cycle(_))));
     assert_eq!(timed[&Level::StrongSessionSerializable], Decision::Holds);
 
-    let mut options = Options::default();
-    options.has_real_time = false;
+    let options = Options { has_real_time: false, ..Options::default() };
     for (level, decision) in check_levels(&run, &options, &Budget::unlimited()) {
         let expected = level.keeps_real_time().then_some(Cause::NoRealTime);
         assert_eq!((decision.violated(), decision.open().map(|it| it.cause)), (None, expected));

@@ -88,8 +88,7 @@ fn of_log(log: &Log, transaction: Option<Transaction>) -> Shown {
             _ => {}
         }
     }
-    let mut shown = Shown::default();
-    shown.tint = Some(Tint::None);
+    let mut shown = Shown { tint: Some(Tint::None), ..Shown::default() };
     shown.put(PROMISED, promised);
     shown.put(STORED, stored);
     shown.put(DECISION, decision);

@@ -212,8 +212,7 @@ pub(crate) fn coordinator_slots(requests: &[&RequestText], has_precommit: bool) 
 
 /// A coordinator with the decisions in its log.
 pub(crate) fn coordinator(log: &Log) -> Shown {
-    let mut shown = Shown::default();
-    shown.tint = Some(Tint::None);
+    let mut shown = Shown { tint: Some(Tint::None), ..Shown::default() };
     let mut decided: Vec<(Id, Cell)> = Vec::new();
     for it in log.records.iter().rev().take(3 * LATEST) {
         let id = it.transaction.id;

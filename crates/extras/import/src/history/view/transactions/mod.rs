@@ -32,10 +32,11 @@ pub(super) fn levels(history: &History, setup: &Setup, budget: &Budget) -> Vec<C
         Level::Isolation(level) => Some(*level),
         _ => None,
     };
-    let mut options = Options::default();
-    options.initial = translated.initial.clone();
-    options.has_real_time = !setup.source.lacks_invocations;
-    options.required = isolation(&setup.required).unwrap_or(Isolation::ReadCommitted);
+    let options = Options {
+        initial: translated.initial.clone(),
+        has_real_time: !setup.source.lacks_invocations,
+        required: isolation(&setup.required).unwrap_or(Isolation::ReadCommitted),
+    };
     let decisions = check_levels(&translated.transactions, &options, budget);
     let operations = &history.operations;
     let places = &setup.source.places;
