@@ -12,8 +12,8 @@ pub(crate) mod injection;
 pub mod msg;
 pub(crate) mod open;
 mod plan_edit;
-pub(crate) mod pool;
-pub(crate) mod remembered;
+pub mod pool;
+pub mod remembered;
 mod remembered_list;
 pub(crate) mod results;
 pub(crate) mod runs;
@@ -30,7 +30,7 @@ mod tests;
 
 pub(crate) mod tools;
 pub(crate) mod update;
-pub(crate) mod work;
+pub mod work;
 
 use yew::{Html, html};
 

@@ -108,7 +108,7 @@ impl State {
         model.experiments.state.as_ref()?.downcast_ref()
     }
 
-    pub(crate) fn of_mut(model: &mut Model) -> Option<&mut State> {
+    pub fn of_mut(model: &mut Model) -> Option<&mut State> {
         model.experiments.state.as_mut()?.downcast_mut()
     }
 
@@ -117,7 +117,7 @@ impl State {
     }
 
     /// Switches to another experiment, reusing its cached results if it was open before.
-    pub(crate) fn switch_to(&mut self, experiment: ValidExperiment) {
+    pub fn switch_to(&mut self, experiment: ValidExperiment) {
         self.form = Same(Rc::new(Form::new(&experiment)));
         let before = self.experiment();
         if before == experiment {
@@ -149,7 +149,7 @@ impl State {
     }
 
     /// Rebuilds the plot, summary and notes from the job's results so far.
-    pub(crate) fn refresh(&mut self) {
+    pub fn refresh(&mut self) {
         let job = self.job.borrow();
         let table = job.sweep.table();
         let measure = job.experiment.measure;
@@ -204,7 +204,7 @@ fn statistic_of(experiment: &ValidExperiment) -> Statistic {
 
 /// Returns the job that workers should run. An experiment is paused while the page shows something
 /// else.
-pub(crate) fn active_job(model: &Model) -> Option<SharedJob> {
+pub fn active_job(model: &Model) -> Option<SharedJob> {
     let state =
         State::of(model).filter(|state| model.place == Place::Experiment && state.is_seen)?;
     (state.job.borrow().status == Status::Running).then(|| state.job.clone())
