@@ -99,7 +99,10 @@ pub struct Asked {
 
 /// The predictions of a run. Those of a changed run may no longer be true, so it has none.
 pub fn predictions_in(narration: &Narration, scenario: &Scenario) -> Vec<Asked> {
-    let predictions = scenario.story.predictions().filter(|_| narration.difference.is_none());
+    if narration.difference.is_some() {
+        return Vec::new();
+    }
+    let predictions = scenario.story.predictions();
     predictions.map(|(note, prediction)| Asked { note, prediction: prediction.clone() }).collect()
 }
 
