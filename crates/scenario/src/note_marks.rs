@@ -1,13 +1,13 @@
 //! How links and files store a story: as plain notes. Choices follow their question, and marks in
 //! brackets stand for the rest. Older versions show these notes as they are.
 
-use splitbrain_base::lang::LocalizedText;
+use splitbrain_base::lang::{Lang, LocalizedText};
 use splitbrain_sim::time::Time;
 
 use crate::hidden::Sign;
-use crate::prediction::attach_choices;
-use crate::scenario::{Story, StoryNote};
-use crate::set_phrases::origin_of;
+use crate::prediction::{CHOICES_MAX, Choice, Prediction, is_question};
+use crate::scenario::{Origin, Story, StoryNote};
+use crate::set_phrases::{COUNTEREXAMPLE, FOUND};
 
 /// It follows the last choice. Brackets without it are prose, as they are in older links.
 const UNTIL: &str = "[until] ";
@@ -54,4 +54,30 @@ pub fn is_reserved(text: &LocalizedText) -> bool {
 fn signs_in(text: &LocalizedText) -> Option<Vec<Sign>> {
     let names = text.en.strip_prefix(HIDE)?.split_whitespace();
     names.map(Sign::named).collect::<Option<Vec<_>>>().filter(|signs| !signs.is_empty())
+}
+
+/// The origin that a link or a file gives a story with this title and summary.
+pub fn origin_of(story: &Story) -> Origin {
+    match story.title.en.strip_prefix(COUNTEREXAMPLE.en) {
+        Some(property) => Origin::Counterexample { property: property.to_string() },
+        None if story.summary.en == FOUND.en => Origin::Example,
+        None => Origin::Written,
+    }
+}
+
+/// Makes the last of `notes` the choices of the question before them, if they are such.
+pub fn attach_choices(notes: &mut Vec<StoryNote>, shows: &str) {
+    let mut choices = Vec::new();
+    for note in notes.iter().rev() {
+        let Some(choice) = Choice::read(&note.text) else { break };
+        choices.insert(0, choice);
+    }
+
+    let Some(question) = notes.len().checked_sub(choices.len() + 1) else { return };
+    let right_count = choices.iter().filter(|choice| choice.is_right).count();
+    let is_whole = right_count == 1 && (2..=CHOICES_MAX).contains(&choices.len());
+    if is_whole && is_question(notes[question].text.get(Lang::En)) {
+        notes.truncate(question + 1);
+        notes[question].prediction = Some(Prediction { choices, shows: shows.to_string() });
+    }
 }

@@ -3,8 +3,6 @@
 use splitbrain_base::lang::{Lang, LocalizedText};
 use splitbrain_base::localized;
 
-use crate::scenario::StoryNote;
-
 const RIGHT: &str = "[x] ";
 const WRONG: &str = "[ ] ";
 /// The most choices of a prediction, which is what a phone has room for.
@@ -36,7 +34,7 @@ impl Prediction {
 
 impl Choice {
     /// Reads a note such as `[ ] green: One report is no majority.`
-    fn read(text: &LocalizedText) -> Option<Choice> {
+    pub(crate) fn read(text: &LocalizedText) -> Option<Choice> {
         let (is_right, label, reason) = split_choice(text.get(Lang::En))?;
         let (_, other_label, other_reason) = split_choice(text.get(Lang::Zh))?;
         let label = LocalizedText::new(label, other_label);
@@ -87,23 +85,6 @@ pub fn split_choice(text: &str) -> Option<(bool, &str, &str)> {
 
     let (label, reason) = rest.split_once([':', '：']).unwrap_or((rest, ""));
     (!label.trim().is_empty()).then(|| (is_right, label.trim(), reason.trim()))
-}
-
-/// Makes the last of `notes` the choices of the question before them, if they are such.
-pub fn attach_choices(notes: &mut Vec<StoryNote>, shows: &str) {
-    let mut choices = Vec::new();
-    for note in notes.iter().rev() {
-        let Some(choice) = Choice::read(&note.text) else { break };
-        choices.insert(0, choice);
-    }
-
-    let Some(question) = notes.len().checked_sub(choices.len() + 1) else { return };
-    let right_count = choices.iter().filter(|choice| choice.is_right).count();
-    let is_whole = right_count == 1 && (2..=CHOICES_MAX).contains(&choices.len());
-    if is_whole && is_question(notes[question].text.get(Lang::En)) {
-        notes.truncate(question + 1);
-        notes[question].prediction = Some(Prediction { choices, shows: shows.to_string() });
-    }
 }
 
 /// Whether a story note ends with a question mark, which makes playback wait for the reader.

@@ -8,7 +8,10 @@ use splitbrain_sim::params::ParamError;
 use splitbrain_sim::protocol::NodeId;
 use splitbrain_sim::world::network::Link;
 
-use crate::validate::{TEXT_LEN_MAX, TWINS_MAX};
+/// The largest number of nodes that have a twin.
+pub const TWINS_MAX: usize = 10;
+/// The largest number of characters in one text of a story.
+pub const TEXT_LEN_MAX: usize = 4_000;
 
 /// Why a scenario is not well-formed.
 #[derive(Clone, Debug, PartialEq, Eq)]

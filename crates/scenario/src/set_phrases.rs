@@ -3,8 +3,6 @@
 
 use splitbrain_base::lang::{LocalizedText, StaticText};
 
-use crate::scenario::{Origin, Story};
-
 pub const COUNTEREXAMPLE: StaticText = StaticText::new("Counterexample: ", "反例：");
 pub const FOUND: StaticText = StaticText::new(
     "Found by model checking, then shrunk to a minimal run.",
@@ -14,15 +12,6 @@ pub const LOOP_BEGINS: StaticText = StaticText::new(
     "The loop begins: from now on the same steps repeat forever, and the goal is never reached.",
     "循环开始：此后相同的步骤永远重复，目标始终无法达成。",
 );
-
-/// The origin that a link or a file gives a story with this title and summary.
-pub fn origin_of(story: &Story) -> Origin {
-    match story.title.en.strip_prefix(COUNTEREXAMPLE.en) {
-        Some(property) => Origin::Counterexample { property: property.to_string() },
-        None if story.summary.en == FOUND.en => Origin::Example,
-        None => Origin::Written,
-    }
-}
 
 /// Whether a note has the word “here”, by which a writer ties it to the story's broken rule.
 pub(crate) fn says_here(note: &LocalizedText) -> bool {

@@ -20,19 +20,16 @@ use crate::note_marks::stored_notes;
 use crate::numbering::Numbering;
 use crate::problem::TwinProblem;
 pub use crate::problem::{Place, Problem, Quantity, ScenarioError};
+use crate::problem::{TEXT_LEN_MAX, TWINS_MAX};
 use crate::registry::{self, Accepts, ProtocolInfo};
 use crate::scenario::{Scenario, TimedRequest};
 use crate::writer_names::WriterNames;
 
 pub const NODES_MAX: usize = 1_000;
-/// The largest number of nodes that have a twin.
-pub const TWINS_MAX: usize = 10;
 pub const FAULTS_MAX: usize = 10_000;
 pub const REQUESTS_MAX: usize = 10_000;
 pub const LINKS_MAX: usize = 10_000;
 pub const NOTES_MAX: usize = 500;
-/// The largest number of characters in one text of a story.
-pub const TEXT_LEN_MAX: usize = 4_000;
 /// The latest time in a scenario: about eleven and a half days.
 pub const TIME_MAX: Time = Time(1_000_000_000_000);
 /// The longest latency, delay, step or slow-down: a thousand seconds.

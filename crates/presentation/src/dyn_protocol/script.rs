@@ -7,6 +7,7 @@ use splitbrain_sim::fault::TimedFault;
 use splitbrain_sim::fixed_choices::FixedChoices;
 use splitbrain_sim::params::Params;
 use splitbrain_sim::protocol::{Goal, NodeId, Property, StateRows};
+use splitbrain_sim::scheduler::link_layer::LinkLayer;
 use splitbrain_sim::script_hooks::ScriptHooks;
 
 use crate::dyn_protocol::DynProtocol;
@@ -154,6 +155,10 @@ impl<P: ProtocolView> ScriptView<DynProtocol> for Erased<P> {
 impl<P: ProtocolView> ScriptHooks<DynProtocol> for Erased<P> {
     fn reliable_links(&self) -> Option<ReliableLinks> {
         self.typed_hooks().reliable_links()
+    }
+
+    fn link_layer(&self) -> Option<Box<dyn std::any::Any>> {
+        Some(Box::new(LinkLayer::<DynProtocol>::new(self.reliable_links()?)))
     }
 
     fn has_local_messages(&self) -> bool {

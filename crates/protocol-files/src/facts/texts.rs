@@ -132,7 +132,8 @@ fn cluster_function(facts: &Facts) -> Result<String> {
         "/// Returns what `protocol.toml` says, for a protocol with these parameters.\n\
          pub fn cluster(specs: &[ParamSpec]) -> ClusterInfo {{ ClusterInfo {{ protocol: PROTOCOL, \
          params: param_texts(specs, &[{params}]), properties: PROPERTIES.to_vec(), \
-         caveats: <[_]>::to_vec(&[{caveats}]), state_labels: STATE_LABELS, is_built_in: true, {flags}\
+         caveats: <[_]>::to_vec(&[{caveats}]), state_labels: STATE_LABELS, is_built_in: true, \
+         {flags}\
          ..ClusterInfo::default() }} }}\n"
     ))
 }

@@ -8,6 +8,7 @@ use splitbrain_script::value::Value;
 use splitbrain_sim::assumptions::{ReliableLinks, SearchBounds};
 use splitbrain_sim::fixed_choices::FixedChoices;
 use splitbrain_sim::protocol::{NodeId, Property, StateRows};
+use splitbrain_sim::scheduler::link_layer::LinkLayer;
 use splitbrain_sim::script_hooks::ScriptHooks;
 
 use crate::own::{Memory, OwnProtocol, SCRIPT_RUNS, State, Timer, names, sizes};
@@ -17,6 +18,10 @@ impl ScriptHooks for OwnProtocol {
         let assumed = self.program.script.assumptions;
         let links = if assumed.ordered { ReliableLinks::Ordered } else { ReliableLinks::Unordered };
         assumed.reliable.then_some(links)
+    }
+
+    fn link_layer(&self) -> Option<Box<dyn Any>> {
+        Some(Box::new(LinkLayer::<Self>::new(self.reliable_links()?)))
     }
 
     fn has_local_messages(&self) -> bool {

@@ -133,7 +133,10 @@ impl<P: Protocol> Simulation<P> {
             link_count: 0,
             copies: 0,
             connections: setup.protocol.assumptions().connections.then(Connections::default),
-            link_layer: setup.protocol.hooks().and_then(|hooks| hooks.link_layer()),
+            link_layer: setup
+                .protocol
+                .hooks()
+                .and_then(|hooks| Some(*hooks.link_layer()?.downcast().ok()?)),
             has_local_messages: setup
                 .protocol
                 .hooks()

@@ -6,7 +6,7 @@
 //! - What the node sent before it crashed may still arrive, but replies to it are dropped, even if
 //!   the node has restarted: they are sent on a connection that no longer exists.
 
-use crate::protocol::NodeId;
+use crate::node_id::NodeId;
 use crate::world::network::Link;
 
 /// The state of TCP-like connections, apart from the messages on them. It records only the

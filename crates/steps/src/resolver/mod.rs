@@ -26,13 +26,12 @@ use splitbrain_scenario::comparison;
 use splitbrain_scenario::fault_table::FaultKind;
 use splitbrain_scenario::hidden::{Hidden, SIGNS};
 use splitbrain_scenario::note_marks::is_reserved;
-use splitbrain_scenario::prediction::{attach_choices, is_question};
+use splitbrain_scenario::note_marks::{attach_choices, origin_of};
+use splitbrain_scenario::prediction::is_question;
+use splitbrain_scenario::problem::{TEXT_LEN_MAX, TWINS_MAX};
 use splitbrain_scenario::scenario::{Scenario, StoryNote};
-use splitbrain_scenario::set_phrases::origin_of;
 use splitbrain_scenario::text::{Diagnostic, ParsedStep, StepKind, Word, as_sentence};
-use splitbrain_scenario::validate::{
-    self, NOTES_MAX, Problem, TEXT_LEN_MAX, TIME_MAX, TWINS_MAX, ValidScenario,
-};
+use splitbrain_scenario::validate::{self, NOTES_MAX, Problem, TIME_MAX, ValidScenario};
 use splitbrain_sim::event::{Event, MessageId};
 use splitbrain_sim::fault::{Fault, TimedFault};
 use splitbrain_sim::protocol::{NodeId, Protocol};

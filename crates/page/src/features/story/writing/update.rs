@@ -5,9 +5,9 @@ use splitbrain_base::lang::{Lang, LocalizedText};
 use splitbrain_catalog as catalog;
 use splitbrain_render::story::subject::has_story_of_gallery;
 use splitbrain_scenario::annotation::{is_annotated, is_written};
+use splitbrain_scenario::note_marks::origin_of;
 use splitbrain_scenario::prediction::is_question;
 use splitbrain_scenario::scenario::{Scenario, Story, StoryNote};
-use splitbrain_scenario::set_phrases::origin_of;
 use splitbrain_sim::time::Time;
 
 use crate::features::edits::update::edit;
