@@ -1,7 +1,7 @@
 // The renderer in Node: the npm package's function and program beside the native program, the plugins of VitePress
 // and Docusaurus, and the previews of stories. `tools/docs.sh --quick` runs this, after it has built the renderer.
 import assert from "node:assert/strict";
-import { cpSync, existsSync, readFileSync, readdirSync } from "node:fs";
+import { cpSync, existsSync, readFileSync, readdirSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { after, test } from "node:test";
 import { pathToFileURL } from "node:url";
@@ -76,6 +76,7 @@ test("the program decodes as the native one, and replaces no input", (t) => {
 
 test("VitePress: a site's own page in the place of Splitbrain's fails the build", async (t) => {
   const { withSplitbrain } = await load(join(PLUGINS, "vitepress.mjs"));
+  writeFileSync(join(PLUGINS, "../index.html"), "Splitbrain's page");
   const outDir = folderWith(t, { "splitbrain/index.html": "My own page" });
   await assert.rejects(withSplitbrain({}).buildEnd({ outDir }), /its own splitbrain\/index\.html/);
   assert.equal(readFileSync(join(outDir, "splitbrain/index.html"), "utf8"), "My own page");

@@ -216,8 +216,12 @@ fn leave_and_return(page: Page, way: u64) -> Page {
         }
         3 => {
             page.send(ExperimentMsg::Entered);
-            assert_eq!(page.model().notices.problem, None);
-            page.send(ExperimentMsg::Left { to: Exit::Write });
+            // A text with an error has no run to repeat.
+            let problem = page.model().notices.problem.clone();
+            match problem {
+                Some(problem) => assert!(problem.text.en.contains("“crahs”"), "{problem:?}"),
+                None => page.send(ExperimentMsg::Left { to: Exit::Write }),
+            }
         }
         _ => return page.reload(),
     }
