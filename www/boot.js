@@ -5,12 +5,14 @@ const address = (name) => document.querySelector(`link[data-start="${name}"]`).h
 const notStarted = document.getElementById("not-started");
 notStarted.remove();
 
-// The font's addresses are in links and not in a style sheet, because bundlers rename its files.
-// Nothing waits for it, and its fallbacks fit.
-for (const { href, dataset } of document.querySelectorAll("link[data-font]")) {
-  const face = new FontFace("Inter", `url("${href}")`, { weight: dataset.font, display: "swap" });
-  document.fonts.add(face);
-  face.load().catch(() => {});
+/** Nothing waits for the font, and its fallbacks fit. */
+function loadFont() {
+  // Its addresses are in links and not in a style sheet, because bundlers rename its files.
+  for (const { href, dataset } of document.querySelectorAll("link[data-font]")) {
+    const face = new FontFace("Inter", `url("${href}")`, { weight: dataset.font, display: "swap" });
+    document.fonts.add(face);
+    face.load().catch(() => {});
+  }
 }
 
 // Some mail programs encode the `#` of a link.
@@ -141,12 +143,13 @@ function firstChunks() {
   const ofRun = [protocol ?? name, story && !isSandbox && stories, globalThis.PROTOCOLS_WITH_LOGS?.includes(name) && "logs"];
   if (isFrontPage()) return [...ofRun, "start"];
   // What clients of another system saw is judged without a run.
-  if (name === "history") return ["lanes"];
-  if (/[?&](runs|vary|measure|goal)=/.test(link)) return [...ofRun, "viewing", "experiment"];
+  if (name === "history") return ["lanes", "any_link"];
+  if (/[?&](runs|vary|measure|goal)=/.test(link)) return [...ofRun, "viewing", "any_link", "experiment"];
   // One run of a built-in protocol is drawn before all that stands around it.
   if (protocol && name !== "own" && !/[?&]beside=/.test(link)) return [...ofRun, (more || isSandbox) && "links"];
   const ofText = ["write", "input"].includes(name) ? ["viewing", "editing", "text"] : [];
-  return [...ofRun, more && "viewing", ...ofText, !isFigure && "full_page"];
+  const ofLink = more || !protocol ? ["viewing", "any_link"] : [];
+  return [...ofRun, ...ofLink, ...ofText, !isFigure && "full_page"];
 }
 
 /** Fetches those chunks beside the program. */
@@ -219,6 +222,7 @@ function awaitProgram() {
     standIn.remove();
     linksOf(root)[focused]?.focus({ preventScroll: true });
     observer.disconnect();
+    loadFont();
     removeEventListener("hashchange", follow);
     removeEventListener("resize", fitStandIn);
   });

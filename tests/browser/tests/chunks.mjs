@@ -1,6 +1,7 @@
 // Parts of the program are fetched when they are first needed, and the page gets by without them.
 import assert from "node:assert/strict";
 import { execFileSync } from "node:child_process";
+import { CHUNKS_OF } from "../../../tools/build/protocol-chunks.mjs";
 import { ROOT } from "../native.mjs";
 import { BASE, GZIP } from "../server.mjs";
 import { button, node, open, openTab, PAUSE, PICTURE, reach, simulated, state } from "../acts.mjs";
@@ -53,6 +54,31 @@ export default [
         await tab.find(node(""));
       }
     },
+  },
+  {
+    name: "chunks: a link with faults has its first picture after one round of downloads, before the font",
+    async run(tab) {
+      // What the program asks for itself never arrives, so only the preloaded files can have drawn the picture.
+      await tab.page.addInitScript(() => {
+        const fetch = window.fetch;
+        const isPreloaded = (url) => [...document.querySelectorAll("link[rel=preload]")].some(({ href }) => href === new URL(url, location).href);
+        window.fetch = (url, ...rest) => (isPreloaded(url.url ?? url) ? fetch(url, ...rest) : new Promise(() => {}));
+        const add = document.fonts.add.bind(document.fonts);
+        document.fonts.add = (face) => {
+          window.isFontEarly ||= !document.querySelector(".stage");
+          return add(face);
+        };
+      });
+      for (const [width, height] of [[1280, 720], [360, 640]]) {
+        await tab.page.setViewportSize({ width, height });
+        for (const protocol of Object.keys(CHUNKS_OF).filter((name) => name !== "own")) {
+          await tab.goto(`${BASE}?width=${width}#${protocol}?f=1d0-1-1.26x1.400c0`);
+          await tab.find(".stage svg");
+          assert.equal(await tab.evaluate(() => window.isFontEarly), false, protocol);
+        }
+      }
+    },
+    tab: { shared: false },
   },
   {
     name: "chunks: a lesson fetches the protocol that its last step leads to",

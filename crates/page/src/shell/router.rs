@@ -1,11 +1,14 @@
 //! Routes each message to the update of its feature. Updates are plain functions, tested without a
 //! browser. Those called directly are in the first download.
 
+use splitbrain_base::chunk::File;
+
 use crate::features::notices::update::refuse_edit;
 use crate::features::{notices, open, panels, playback, search, settings};
+use crate::shell::chunks::tables::OpenLink;
 use crate::shell::chunks::{
-    CODE, DEFERRED, EDITING, EXPERIMENT, EXPLORE, LINKS, SERVERS, TEXT, TRACE_IMPORT, VIEWING,
-    editing, loaded, open_test,
+    ANY_LINK, CODE, DEFERRED, EDITING, EXPERIMENT, EXPLORE, LINKS, SERVERS, TEXT, TRACE_IMPORT,
+    VIEWING, editing, loaded, open_test,
 };
 use crate::state::editor::EditorMsg;
 use crate::state::edits::EditMsg;
@@ -81,7 +84,7 @@ fn route(model: &mut Model, msg: &Msg) -> Outcome {
         (Msg::Typed { revision, then }, _) => {
             route(model, then).inspect(|_| model.editor.revision = *revision)?
         }
-        (Msg::LinkPasted { text }, _) => (loaded(&VIEWING)?.open_link)(model, text, true)?,
+        (Msg::LinkPasted { text }, _) => link_reader()?(model, text, true)?,
         (Msg::FileRead { name, bytes }, _) => (editing()?.open_file)(model, name, bytes)?,
         (Msg::FilesRead { files }, _) => (editing()?.open_files)(model, files)?,
         (Msg::FileUnreadable { name }, _) => (editing()?.refuse_file)(model, name),
@@ -145,7 +148,15 @@ fn follow_link(model: &mut Model, payload: &str) -> Outcome {
     {
         return outcome;
     }
-    (loaded(&VIEWING)?.open_link)(model, payload, false)
+    link_reader()?(model, payload, false)
+}
+
+/// The reader of any link. `editing` has it too, which then spares a download.
+fn link_reader() -> Result<OpenLink, &'static File> {
+    match editing() {
+        Ok(editing) => Ok(editing.open_link),
+        Err(_) => loaded(&VIEWING).and(loaded(&ANY_LINK)).copied(),
+    }
 }
 
 /// Applies a playback message. Nothing waits at notes until the chunk `viewing` has loaded.

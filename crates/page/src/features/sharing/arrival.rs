@@ -12,7 +12,7 @@ use splitbrain_scenario::link::reader::Reader;
 use splitbrain_scenario::link::repair::is_of_links;
 use splitbrain_scenario::scenario::Scenario;
 use splitbrain_scenario::text::LINK_KEY;
-use splitbrain_scenario::typed::has_late_inputs;
+use splitbrain_scenario::typed::{has_late_inputs, pairs_fix_length};
 use splitbrain_sim::time::Time;
 
 use crate::features::open::{choose_pace, play_sandbox, show_fresh};
@@ -38,7 +38,7 @@ pub fn open_intact(
     let payload = sealed_link(link).unwrap_or(link);
     let rest = &link[payload.len()..];
     let has_text = rest.starts_with(LINK_KEY) && rest.chars().all(is_of_links);
-    let (name, _) = payload.split_once('?')?;
+    let (name, pairs) = payload.split_once('?')?;
     let protocol = name.split('.').next()?;
     let is_built_in = protocol != OWN && catalog::chunks::protocol_ids().any(|id| id == protocol);
     if !is_built_in || !(rest.is_empty() || has_text) {
@@ -49,13 +49,20 @@ pub fn open_intact(
     }
     let Decoded { scenario, provenance } =
         Reader { payload, protocols: &catalog::protocols() }.read().ok()?;
-    if !scenario.compared_with.is_empty() || has_late_inputs(&scenario) {
+
+    // A typed link grows to reach its inputs. One that can't grow gets a banner, from the whole reader.
+    let grows = has_late_inputs(&scenario);
+    if !scenario.compared_with.is_empty()
+        || grows && (pairs.starts_with("c=") || pairs_fix_length(pairs))
+    {
         return None;
     }
+
     let side = catalog::open_deferring(&scenario, deferred).ok()?;
     choose_pace(model, has_senders_story(&scenario));
     let is_answered = answer::opens_at_answer(model, &scenario);
     let cmds = show_fresh(model, &scenario, vec![side], provenance);
+    model.playback.length.grows |= grows;
     if is_answered {
         answer::open_at_answer(model);
     }

@@ -73,8 +73,11 @@ chunk! {
         features::sharing::arrival::open_intact(model, payload, DEFERRED)
     };
 
-    /// What a reader needs after the first picture: links, narration, gliding marks, and events for
-    /// the host page.
+    /// The reader of all other links: packed or damaged ones, and those of scripts and tools.
+    pub static ANY_LINK: tables::OpenLink = "any_link" of input::link;
+
+    /// What a reader needs after the first picture: its link, narration, gliding marks, and events
+    /// for the host page.
     pub static VIEWING: Viewing = "viewing" of Viewing {
         views: ViewingViews {
             gliding_messages: splitbrain_draw::cluster::gliding::messages,
@@ -92,7 +95,6 @@ chunk! {
         play_story: story::update::play_back,
         play_figure: figure::update::play_back,
         link: current_link,
-        open_link: input::link,
         key: keyboard::message_for,
         leaves_figure: keyboard::leaves_figure,
         check_provenance: features::playback::update::check_provenance,
@@ -144,6 +146,7 @@ chunk! {
         },
         styles: styles!("panels", "tools", "answer", "writing", "explore", "foreign", "paper"),
         explain: splitbrain_render::story::explanation::EXPLAIN,
+        open_link: input::link,
         open_text: input::text,
         open_file: input::file,
         open_files: input::files,

@@ -49,6 +49,9 @@ type CheckHistory = fn(String, &dyn Fn() -> u64, &dyn Fn(&str)) -> Option<()>;
 
 pub type OpenIntactLink = fn(&mut Model, &str) -> Option<Outcome>;
 
+/// Opens a link. The flag says whether it was pasted.
+pub type OpenLink = fn(&mut Model, &str, bool) -> Outcome;
+
 pub struct Viewing {
     pub styles: &'static str,
     pub views: ViewingViews,
@@ -59,8 +62,6 @@ pub struct Viewing {
     pub play_story: Update<playback::PlaybackMsg>,
     pub play_figure: Update<playback::PlaybackMsg>,
     pub link: WriteLink,
-    /// Opens a link. The flag says whether it was pasted.
-    pub open_link: fn(&mut Model, &str, bool) -> Outcome,
     pub key: fn(&Model, &Press) -> Option<Msg>,
     pub leaves_figure: fn(&Model, &Press) -> bool,
     pub check_provenance: fn(&mut Model),
@@ -71,6 +72,7 @@ pub struct Editing {
     pub styles: &'static str,
     pub views: EditingViews,
     pub explain: Explain,
+    pub open_link: OpenLink,
     pub open_text: fn(&mut Model, &str) -> Outcome,
     pub open_file: fn(&mut Model, &str, &[u8]) -> Outcome,
     pub open_files: fn(&mut Model, &[NamedFile]) -> Outcome,

@@ -26,6 +26,7 @@ fn assert_opens_alike(link: &str) {
 fn typed_links_and_sandboxes_need_only_the_small_reader() {
     for protocol in protocol_ids().filter(|id| *id != OWN) {
         assert_opens_alike(&format!("#{protocol}?f=26c0"));
+        assert_opens_alike(&format!("#{protocol}?f=400c0"));
     }
     for link in ["#paxos.crash?seed=2", "#commit.sandbox?f=26c0", "#ring.sandbox", "#sandbox"] {
         assert_opens_alike(link);
@@ -52,7 +53,7 @@ fn any_other_link_is_left_to_the_whole_reader() {
     let links = [
         "#commit?f=26c0.",
         "#commit?f=26c0&utm_source=chat",
-        "#commit?f=900000c0",
+        "#commit?f=900000c0&until=100",
         "#commit?beside=threephase",
         "#commit?runs=10",
         "#commit?c=1.0000000&f=26c0",
