@@ -9,8 +9,8 @@ use crate::checks::SoFar;
 use crate::lanes::Holding;
 use crate::naming::Naming;
 use crate::notation::StatePart;
+use crate::note_text::{NoteContext, NoteText};
 use crate::player::{ClusterInfo, LocalizedText};
-use crate::refusal::{NodeStep, Refusal};
 use crate::remark::{Remark, RemarkKind, Remarked, plain_answer};
 use crate::roles::{MessageClass, NodeRole, Quorum};
 use crate::script::view::ScriptView;
@@ -92,35 +92,23 @@ pub trait ProtocolView: Protocol {
 
     // Explaining a run
 
-    /// Words a note, which is a handler's comment on what it did. The default is the note's own
-    /// English in both languages.
-    fn note(&self, note: &Self::Note, _naming: Naming) -> LocalizedText {
-        LocalizedText::same(note)
+    /// Words a note, which is a handler's comment on what it did or its explanation of why. The
+    /// default is the note's own English in both languages, told as a minor step.
+    fn note(&self, note: &Self::Note, _context: &NoteContext<Self>) -> NoteText {
+        NoteText::new(LocalizedText::same(note)).told(RemarkKind::Step)
     }
     /// Words a finding, which is a conclusion of the protocol's observer, such as a violation. The
     /// default is the finding's own English in both languages.
     fn finding(&self, finding: &Self::Finding, _naming: Naming) -> LocalizedText {
         LocalizedText::same(finding)
     }
-    /// Returns the sentence with which a run's explanation tells a note, a finding or a response,
-    /// and how important it is; `None` to leave it out. By default a note is a minor step and a
-    /// finding is an outcome.
+    /// Returns the sentence with which a run's explanation tells a finding or a response, and how
+    /// important it is; `None` to leave it out. By default a finding is an outcome.
     fn remark(&self, on: Remarked<Self>, naming: Naming) -> Option<Remark> {
         Some(match on {
-            Remarked::Note(note) => RemarkKind::Step.says(self.note(note, naming)),
             Remarked::Finding(finding) => RemarkKind::Outcome.says(self.finding(finding, naming)),
             Remarked::Response(response) => plain_answer(&response.to_string()),
         })
-    }
-    /// Returns what a node rejects, ignores or postpones in this step because of one of the
-    /// protocol's rules, such as a Prepare with a stale ballot.
-    fn refusal_in(&self, _step: &NodeStep<Self>) -> Option<Refusal> {
-        None
-    }
-    /// Returns what a node does in this step without a note for it, such as acknowledging a
-    /// decision that it has already applied. A remark of the kind `Step` is routine.
-    fn reaction_in(&self, _step: &NodeStep<Self>) -> Option<Remark> {
-        None
     }
     /// Says in one sentence whether the liveness goal is reached, or still can be.
     fn goal_text(

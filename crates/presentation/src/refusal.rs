@@ -2,28 +2,9 @@
 
 use splitbrain_base::lang::{Lang, LocalizedText, StaticText};
 use splitbrain_base::localized;
-use splitbrain_sim::protocol::{NodeId, Protocol};
 
 use crate::cluster_info::ClusterInfo;
-use crate::naming::Naming;
 use crate::remark::Remark;
-
-/// What a protocol's view is shown of an event, to recognize a refusal or a reaction in it.
-pub struct NodeStep<'a, P: Protocol> {
-    pub node: NodeId,
-    pub naming: Naming,
-    /// One of the event's notes; `None` if it has none.
-    pub note: Option<&'a P::Note>,
-    pub received: Option<&'a P::Message>,
-    /// The name of the node that sent `received`.
-    pub from: &'a str,
-    /// The first message that the node sends.
-    pub sent: Option<&'a P::Message>,
-    /// Returns the node's state after the event, which takes a replay.
-    pub state: &'a dyn Fn() -> Option<P::State>,
-    /// The same for its state before the event.
-    pub earlier_state: &'a dyn Fn() -> Option<P::State>,
-}
 
 /// The rule behind a refusal.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

@@ -5,9 +5,8 @@ use splitbrain_base::lang::LocalizedText;
 use splitbrain_base::localized;
 use splitbrain_sim::protocol::Protocol;
 
-/// What a [`Remark`] is about.
+/// What a [`Remark`] is about. That of a note is in its [`NoteText`](crate::note_text::NoteText).
 pub enum Remarked<'a, P: Protocol> {
-    Note(&'a P::Note),
     /// A finding that violates nothing.
     Finding(&'a P::Finding),
     Response(&'a P::Response),

@@ -4,6 +4,7 @@
 use std::rc::Rc;
 
 use splitbrain_base::lang::{Lang, LocalizedText};
+use splitbrain_scenario::scenario::TimedRequest;
 use splitbrain_sim::protocol::NodeId;
 use splitbrain_sim::request_text::RequestText;
 
@@ -42,6 +43,10 @@ pub trait RingRun {
     /// among [`RunWords::remarks`].
     fn reports(&self, _event: u32) -> Vec<Report> {
         Vec::new()
+    }
+    /// Says how many keys have another owner at a moment than at the start of the run.
+    fn total_move(&self, _at: Moment) -> Option<LocalizedText> {
+        None
     }
     /// Returns the words for the request of an event, if its form would misdescribe it.
     fn told_request(&self, _event: u32) -> Option<ToldRequest> {
@@ -125,6 +130,10 @@ pub trait ClientRun {
     fn request_word(&self, _event: u32) -> Option<RequestText> {
         None
     }
+    /// Returns the requests that have found their node paused.
+    fn held_requests(&self) -> Vec<TimedRequest> {
+        Vec::new()
+    }
     /// Returns what an event adds to the client history: requests, responses, refused requests and
     /// crashes that leave requests unanswered.
     fn acts(&self, _event: u32) -> Vec<ClientAct> {
@@ -158,10 +167,9 @@ pub trait RunWords {
     fn refusal(&self, _event: u32) -> Option<Refusal> {
         None
     }
-    /// Returns what a node does in an event that has no note for it, such as acknowledging a
-    /// decision that it has already applied.
-    fn reaction(&self, _event: u32) -> Option<Remark> {
-        None
+    /// Returns what a handler or the observer has explained in an event, apart from refusals.
+    fn explanations(&self, _event: u32) -> Vec<Remark> {
+        Vec::new()
     }
     /// Returns what the protocol has decided by a moment, such as the outcome of each transaction,
     /// without a full stop; `None` if the answers to the requests say all.

@@ -176,6 +176,10 @@ pub trait RingView<P: Protocol = Self> {
     fn reports(&self, _seen: &P::Observer, _event: u32) -> Vec<Report> {
         Vec::new()
     }
+    /// Says how many keys have another owner after `applied` events than at first.
+    fn total_move(&self, _seen: &P::Observer, _applied: u32) -> Option<LocalizedText> {
+        None
+    }
     /// The evidence for a property after `applied` events, if that is a report and not a finding.
     fn reported_evidence(
         &self,

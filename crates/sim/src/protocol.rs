@@ -50,7 +50,8 @@ pub trait Protocol: StateValue {
     type Request: StateValue + Display;
     /// What a node replies to a client.
     type Response: StateValue + Display;
-    /// An annotation that a reaction attaches to its event, shown beside the event in the trace.
+    /// An annotation that a reaction attaches to its event, with [`Effects::note`] or
+    /// [`Effects::explain`].
     type Note: StateValue + Display;
     /// The record on disk, which survives a crash. The default is an empty disk.
     type Durable: StateValue + Default;
@@ -251,6 +252,9 @@ impl Property {
 #[doc(hidden)]
 pub const GOAL_LOST: &[Property] = &[Property::liveness("")];
 
+/// The value of [`Observation::bears_on`] that marks a finding as an explanation.
+pub(crate) const EXPLAINS: &[Property] = &[Property::safety("")];
+
 /// A finding of the observer, with the property that it violates or the properties that it is
 /// evidence for.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
@@ -272,6 +276,12 @@ impl<F> Observation<F> {
     /// Reports a finding that violates nothing but helps to explain these properties.
     pub fn evidence(finding: F, bears_on: &'static [Property]) -> Observation<F> {
         Observation { finding, bears_on, violates: None }
+    }
+
+    /// Reports a finding that is only for readers, such as a deadlock. Like
+    /// [`Effects::explain`], it is in no output for programs.
+    pub fn explanation(finding: F) -> Observation<F> {
+        Observation::evidence(finding, EXPLAINS)
     }
 }
 
@@ -343,13 +353,25 @@ pub enum Effect<P: Protocol> {
 pub struct Effects<P: Protocol> {
     clock_us: u64,
     list: Vec<Effect<P>>,
+    /// What [`Effects::explain`] has recorded.
+    #[doc(hidden)]
+    pub explanations: Vec<Explanation<P::Note>>,
+}
+
+/// A note that is only for readers.
+#[doc(hidden)]
+#[derive(Clone, Debug)]
+pub struct Explanation<N> {
+    pub note: N,
+    /// The number of forced writes that it waits for, as the effects after them do.
+    pub forced_writes: usize,
 }
 
 impl<P: Protocol> Effects<P> {
     /// Creates an empty list of effects for a reaction during which the node's clock reads
     /// `clock_us`.
     pub fn new(clock_us: u64) -> Effects<P> {
-        Effects { clock_us, list: Vec::new() }
+        Effects { clock_us, list: Vec::new(), explanations: Vec::new() }
     }
 
     /// Returns the reading of the node's clock in µs. A protocol that calls this must return `true`
@@ -412,6 +434,14 @@ impl<P: Protocol> Effects<P> {
     /// Annotates the event in the trace.
     pub fn note(&mut self, note: P::Note) {
         self.list.push(Effect::Note(note));
+    }
+
+    /// Tells readers why the reaction takes this branch, such as why it ignores a message. Unlike a
+    /// note, an explanation is no effect: it is outside the run's hash, the model checker's states
+    /// and all output for programs, so adding one changes no run.
+    pub fn explain(&mut self, note: P::Note) {
+        let forced_writes = self.list.iter().filter(|it| matches!(it, Effect::Persist(_))).count();
+        self.explanations.push(Explanation { note, forced_writes });
     }
 
     /// Appends any effect.

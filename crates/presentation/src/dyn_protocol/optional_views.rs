@@ -184,6 +184,10 @@ impl<P: ProtocolView> RingView<DynProtocol> for Erased<P> {
         seen.get().map_or_else(Vec::new, |seen| self.0.ring_view().reports(seen, event))
     }
 
+    fn total_move(&self, seen: &OrDefault, applied: u32) -> Option<LocalizedText> {
+        self.0.ring_view().total_move(seen.get()?, applied)
+    }
+
     fn reported_evidence(
         &self,
         seen: &OrDefault,

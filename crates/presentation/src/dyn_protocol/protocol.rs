@@ -1,6 +1,7 @@
 //! [`Protocol`] for a [`DynProtocol`].
 
 use splitbrain_sim::assumptions::Assumptions;
+use splitbrain_sim::protocol::Explanation;
 use splitbrain_sim::protocol::{
     Effect, Effects, Goal, NodeId, Observation, Property, Protocol, StateRows,
 };
@@ -164,6 +165,9 @@ fn react<P: ProtocolView, R>(
 ) -> R {
     let mut typed = Effects::new(fx.clock_us());
     let result = reaction(&mut typed);
+    for Explanation { note, forced_writes } in typed.explanations.drain(..) {
+        fx.explanations.push(Explanation { note: Value::displayable(note), forced_writes });
+    }
     for effect in typed.take() {
         fx.push(erase_types(effect));
     }

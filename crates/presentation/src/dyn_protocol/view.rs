@@ -12,8 +12,8 @@ use crate::dyn_protocol::value::{OrDefault, Value};
 use crate::lanes::Holding;
 use crate::naming::Naming;
 use crate::notation::StatePart;
+use crate::note_text::{NoteContext, NoteText};
 use crate::protocol_view::ProtocolView;
-use crate::refusal::{NodeStep, Refusal};
 use crate::remark::{Remark, Remarked};
 use crate::roles::{MessageClass, NodeRole, Quorum};
 use crate::script::view::ScriptView;
@@ -71,8 +71,10 @@ trait ErasedView {
         with(disk, |disk| self.0.holding(me, state.map(Value::get), disk))
     }
 
-    fn note(&self, note: &Displayable, naming: Naming) -> LocalizedText {
-        self.0.note(note.get(), naming)
+    fn note(&self, note: &Displayable, context: &NoteContext<DynProtocol>) -> NoteText {
+        let NoteContext { node, naming, received, from } = *context;
+        let received = received.map(Value::get);
+        self.0.note(note.get(), &NoteContext { node, naming, received, from })
     }
 
     fn finding(&self, finding: &Displayable, naming: Naming) -> LocalizedText {
@@ -83,13 +85,7 @@ trait ErasedView {
         self.0.remark(typed_remarked(on), naming)
     }
 
-    fn refusal_in(&self, step: &NodeStep<DynProtocol>) -> Option<Refusal> {
-        with_typed_step(step, |step| self.0.refusal_in(step))
-    }
 
-    fn reaction_in(&self, step: &NodeStep<DynProtocol>) -> Option<Remark> {
-        with_typed_step(step, |step| self.0.reaction_in(step))
-    }
 
     fn goal_text(&self, world: World, goal: Goal, naming: Naming) -> LocalizedText {
         self.0.goal_text(&TypedWorld::new(world), goal, naming)
@@ -146,23 +142,6 @@ trait ErasedView {
 }
 );
 
-/// Calls `look` with a step in the protocol's own types.
-fn with_typed_step<P: ProtocolView, R>(
-    step: &NodeStep<DynProtocol>,
-    look: impl FnOnce(&NodeStep<P>) -> R,
-) -> R {
-    look(&NodeStep {
-        node: step.node,
-        naming: step.naming,
-        note: step.note.map(|note| note.get()),
-        received: step.received.map(|message| message.get()),
-        from: step.from,
-        sent: step.sent.map(|message| message.get()),
-        state: &|| Some((step.state)()?.get::<P::State>().clone()),
-        earlier_state: &|| Some((step.earlier_state)()?.get::<P::State>().clone()),
-    })
-}
-
 /// Calls `look` with what is observed, in the protocol's own types.
 fn with_typed_observed<P: ProtocolView, R>(
     observed: &Observed<DynProtocol>,
@@ -180,7 +159,6 @@ fn with_typed_observed<P: ProtocolView, R>(
 /// The subject of a remark in the protocol's own types.
 fn typed_remarked<P: ProtocolView>(on: Remarked<'_, DynProtocol>) -> Remarked<'_, P> {
     match on {
-        Remarked::Note(note) => Remarked::Note(note.get()),
         Remarked::Finding(finding) => Remarked::Finding(finding.get()),
         Remarked::Response(response) => Remarked::Response(response.get()),
     }

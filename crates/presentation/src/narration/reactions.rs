@@ -58,16 +58,17 @@ impl ReactionScan {
 
         let Some(node) = outline.node else { return Vec::new() };
         let resent = self.take_resent(player, event);
-        let reaction = (player.words().reaction(event))
-            .or_else(|| retry(player, event, &outline))
-            .or_else(|| resend(player, &resent?));
+        let mut remarks = player.words().explanations(event);
+        if remarks.is_empty() {
+            remarks.extend(retry(player, event, &outline).or_else(|| resend(player, &resent?)));
+        }
 
         let mut reactions = Vec::new();
-        if let Some(remark) = reaction
-            && !self.recent.contains(&(node, remark.text.clone()))
-        {
-            self.recent.push((node, remark.text.clone()));
-            reactions.push(Reaction { at, node, remark, has_caught_up: false });
+        for remark in remarks {
+            if !self.recent.contains(&(node, remark.text.clone())) {
+                self.recent.push((node, remark.text.clone()));
+                reactions.push(Reaction { at, node, remark, has_caught_up: false });
+            }
         }
         if let Some(remark) = self.catching_up(player, node, at, outline.kind) {
             reactions.push(Reaction { at, node, remark, has_caught_up: true });

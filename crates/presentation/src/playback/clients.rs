@@ -1,5 +1,7 @@
 //! The clients of a playback.
 
+use splitbrain_scenario::scenario::TimedRequest;
+use splitbrain_sim::recording::trace::IntervalKind;
 use splitbrain_sim::request_text::RequestText;
 
 use crate::history::ClientAct;
@@ -35,6 +37,23 @@ impl<P: ProtocolView> ClientRun for Playback<P> {
 
     fn request_word(&self, event: u32) -> Option<RequestText> {
         (self.inspection()?.request_word)(self, event)
+    }
+
+    fn held_requests(&self) -> Vec<TimedRequest> {
+        let trace = self.run.trace();
+        let mut held = Vec::new();
+        for pause in trace.intervals.iter().filter(|it| it.kind == IntervalKind::Paused) {
+            // At one instant, faults come before requests.
+            let (from, to) = trace.times(pause);
+            let paused = from..to.unwrap_or(self.run.simulated() + 1);
+            held.extend(
+                self.requests
+                    .iter()
+                    .filter(|it| it.node == pause.node && paused.contains(&it.at))
+                    .cloned(),
+            );
+        }
+        held
     }
 
     fn acts(&self, event: u32) -> Vec<ClientAct> {

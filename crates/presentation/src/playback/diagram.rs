@@ -134,7 +134,7 @@ impl<P: ProtocolView> Playback<P> {
             kind: event.category,
             message_kind,
             term: message.and_then(|id| self.log().message(id)?.term()),
-            label: note.map(|(_, note)| self.protocol().note(note, self.naming())),
+            label: note.map(|(_, note)| self.note_label(note, self.naming())),
             records: match event.category {
                 EventCategory::Synced => self.cost_tracker.records_synced(index),
                 _ => Vec::new(),

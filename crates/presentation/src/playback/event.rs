@@ -61,7 +61,7 @@ impl<P: ProtocolView> Playback<P> {
         // In English, details show a note in the protocol's own words, as in the run's text.
         let note_text = |note: &P::Note| match lang {
             Lang::En => note.to_string(),
-            Lang::Zh => self.protocol().note(note, Naming::ForPrograms).zh,
+            Lang::Zh => self.note_label(note, Naming::ForPrograms).zh,
         };
         Some(EventView {
             index,
@@ -74,7 +74,7 @@ impl<P: ProtocolView> Playback<P> {
             text: event_text::summary_with(&self.run, &event, lang, message_text),
             details: event_text::details_with(&self.run, &event, lang, &note_text, message_text),
             notes: notes
-                .map(|(_, note)| pick(self.protocol().note(note, Naming::ForPrograms), lang))
+                .map(|(_, note)| pick(self.note_label(note, Naming::ForPrograms), lang))
                 .collect(),
         })
     }

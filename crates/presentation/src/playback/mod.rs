@@ -52,6 +52,7 @@ use crate::description::Description;
 use crate::identity::EventIdentity;
 use crate::membership::BeliefChange;
 use crate::naming::Naming;
+use crate::note_text::NoteContext;
 use crate::palette::Palette;
 use crate::picture::SentMessage;
 use crate::playback::cost_tracker::CostTracker;
@@ -134,9 +135,11 @@ impl<P: ProtocolView> Playback<P> {
     }
 
     fn notes_on(&self, event: u32) -> &[(u32, P::Note)] {
-        let notes = &self.run.trace().notes;
-        let before = |event: u32| notes.partition_point(|(at, _)| *at < event);
-        &notes[before(event)..before(event + 1)]
+        on_event(&self.run.trace().notes, event)
+    }
+
+    fn note_label(&self, note: &P::Note, naming: Naming) -> LocalizedText {
+        self.protocol().note(note, &NoteContext::for_label(naming)).label
     }
 
     fn protocol(&self) -> &P {
@@ -205,6 +208,12 @@ impl<P: ProtocolView> Playback<P> {
             self.run.edit(SimulationConfig { until, ..self.run.setup().clone() });
         }
     }
+}
+
+/// The items of one event, in a list that is sorted by event.
+fn on_event<T>(list: &[(u32, T)], event: u32) -> &[(u32, T)] {
+    let before = |event: u32| list.partition_point(|(at, _)| *at < event);
+    &list[before(event)..before(event + 1)]
 }
 
 /// Lets `edited` take over the events that it has in common with `previous`, the run before an
@@ -312,7 +321,7 @@ impl<P: ProtocolView> Player for Playback<P> {
     fn note(&self, index: u32, is_last: bool) -> Option<LocalizedText> {
         let notes = self.notes_on(index);
         let (_, note) = if is_last { notes.last() } else { notes.first() }?;
-        let text = self.protocol().note(note, self.naming());
+        let text = self.note_label(note, self.naming());
         self.text_steps.update(|steps| steps + text.en.len() as u64);
         Some(text)
     }

@@ -1,4 +1,4 @@
-//! Collects the protocol's remarks on an event, its refusal and its reaction.
+//! Collects the protocol's remarks on an event, its refusal and its explanations.
 
 use splitbrain_base::lang::LocalizedText;
 use splitbrain_base::localized;
@@ -6,10 +6,11 @@ use splitbrain_sim::protocol::Effect;
 
 use crate::logs::Origin;
 use crate::logs::commit_word::commit_word;
-use crate::playback::Playback;
+use crate::note_text::{NoteContext, NoteText};
+use crate::playback::{Playback, on_event};
 use crate::player::{EventCategory, Moment, Player};
 use crate::protocol_view::ProtocolView;
-use crate::refusal::{NodeStep, Refusal};
+use crate::refusal::Refusal;
 use crate::remark::{Remark, RemarkKind, Remarked};
 use crate::request_form::{self, Requester};
 use crate::ring_report::ToldRequest;
@@ -24,17 +25,16 @@ pub(super) const FINDINGS_MAX: usize = 4_000;
 impl<P: ProtocolView> RunWords for Playback<P> {
     fn notes(&self, index: u32) -> Vec<LocalizedText> {
         let notes = self.notes_on(index).iter();
-        notes.map(|(_, note)| self.protocol().note(note, self.naming())).collect()
+        notes.map(|(_, note)| self.note_label(note, self.naming())).collect()
     }
 
     fn remarks(&self, index: u32) -> Vec<Remark> {
         let (protocol, naming) = (self.protocol(), self.naming());
         let trace = self.run.trace();
-        let notes = self.notes_on(index).iter().take(REMARKS_MAX);
-        let mut remarks: Vec<Remark> =
-            notes.filter_map(|(_, note)| protocol.remark(Remarked::Note(note), naming)).collect();
-        let first = trace.observations.partition_point(|(event, _)| *event < index);
-        let found = trace.observations[first..].iter().take_while(|(event, _)| *event == index);
+        let notes = self.texts_on(&trace.notes, index);
+        let mut remarks = Vec::from_iter(notes.filter_map(|text| text.remark));
+
+        let found = on_event(&trace.observations, index).iter();
         for (_, found) in found.filter(|(_, found)| found.violates.is_none()).take(REMARKS_MAX) {
             let mut remark = protocol.remark(Remarked::Finding(&found.finding), naming);
             if remark.is_none() && protocol.log_view().tells_commitment(&found.finding) {
@@ -43,6 +43,7 @@ impl<P: ProtocolView> RunWords for Playback<P> {
             remarks.extend(remark.map(|remark| Remark { is_sentence: true, ..remark }));
         }
         remarks.extend(self.reports(index).into_iter().map(|report| report.remark));
+
         // The trace does not keep responses. Those to clients with a session are in the lanes.
         let answers = trace.events.get(index as usize).is_some_and(|event| event.answers);
         if answers
@@ -55,23 +56,29 @@ impl<P: ProtocolView> RunWords for Playback<P> {
             });
             remarks.extend(responses.take(REMARKS_MAX));
         }
+
         let length: usize = remarks.iter().map(|remark| remark.text.en.len()).sum();
         self.text_steps.update(|steps| steps + length as u64);
         remarks
     }
 
     fn refusal(&self, index: u32) -> Option<Refusal> {
-        self.find_in_step(index, &|step| {
-            let refusal = self.protocol().refusal_in(step)?;
-            let replaces = step
-                .note
-                .and_then(|note| self.protocol().remark(Remarked::Note(note), step.naming));
-            Some(Refusal { replaces, ..refusal })
-        })
+        let trace = self.run.trace();
+        let explained = self.texts_on(&trace.explained_notes, index);
+        let mut texts = explained.chain(self.texts_on(&trace.notes, index));
+        texts.find_map(|text| Some(Refusal { replaces: text.remark, ..text.refusal? }))
     }
 
-    fn reaction(&self, index: u32) -> Option<Remark> {
-        self.find_in_step(index, &|step| self.protocol().reaction_in(step))
+    fn explanations(&self, index: u32) -> Vec<Remark> {
+        let trace = self.run.trace();
+        let texts = self.texts_on(&trace.explained_notes, index).filter(|it| it.refusal.is_none());
+        let mut remarks = Vec::from_iter(texts.filter_map(|text| text.remark));
+
+        for (_, finding) in on_event(&trace.explained_findings, index) {
+            let remark = self.protocol().remark(Remarked::Finding(finding), self.naming());
+            remarks.extend(remark.map(|remark| Remark { is_sentence: true, ..remark }));
+        }
+        remarks
     }
 
     fn outcome_text(&self, at: Moment) -> Option<LocalizedText> {
@@ -129,37 +136,23 @@ impl<P: ProtocolView> Playback<P> {
         )))
     }
 
-    /// Shows `find` the step of an event, with each of its notes until it finds something.
-    fn find_in_step<T>(&self, index: u32, find: &dyn Fn(&NodeStep<P>) -> Option<T>) -> Option<T> {
-        let trace = self.run.trace();
-        let event = trace.events.get(index as usize)?;
-        let node = event.node?;
-        let (subject, mut sent) = self.event_messages(index);
-        let record = |id: u32| trace.messages.get(id as usize);
-        let received = match event.category {
-            EventCategory::Deliver => subject.and_then(record),
-            _ => None,
-        };
-        let sender = received.and_then(|it| self.cluster.nodes.get(it.from.index()));
-        let state_after = |applied: u32| {
-            self.run.with_state_at(applied, |sim, _| sim.world().node(node).state.clone())
-        };
-        let step = NodeStep {
-            node,
-            naming: self.naming(),
-            note: None,
-            received: received.map(|it| &it.message),
-            from: sender.map_or("", |sender| &sender.name),
-            sent: sent.next().and_then(record).map(|it| &it.message),
-            state: &|| state_after(index + 1),
-            earlier_state: &|| state_after(index),
-        };
-
-        let notes = self.notes_on(index);
-        if notes.is_empty() {
-            return find(&step);
-        }
-        let mut notes = notes.iter().take(REMARKS_MAX);
-        notes.find_map(|(_, note)| find(&NodeStep { note: Some(note), ..step }))
+    /// Words those of `notes` that are on one event.
+    fn texts_on(&self, notes: &[(u32, P::Note)], index: u32) -> impl Iterator<Item = NoteText> {
+        on_event(notes, index).iter().take(REMARKS_MAX).map(move |(_, note)| {
+            let trace = self.run.trace();
+            let event = &trace.events[index as usize];
+            let received = match (event.category, event.message.get()) {
+                (EventCategory::Deliver, Some(id)) => trace.messages.get(id as usize),
+                _ => None,
+            };
+            let sender = received.and_then(|it| self.cluster.nodes.get(it.from.index()));
+            let context = NoteContext {
+                node: event.node,
+                naming: self.naming(),
+                received: received.map(|it| &it.message),
+                from: sender.map_or("", |sender| &sender.name),
+            };
+            self.protocol().note(note, &context)
+        })
     }
 }

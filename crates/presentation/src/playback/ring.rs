@@ -2,6 +2,7 @@
 
 use std::rc::Rc;
 
+use splitbrain_base::lang::LocalizedText;
 use splitbrain_sim::protocol::NodeId;
 
 use crate::playback::Playback;
@@ -38,6 +39,10 @@ impl<P: ProtocolView> RingRun for Playback<P> {
 
     fn reports(&self, event: u32) -> Vec<Report> {
         self.protocol().ring_view().reports(self.run.observer(), event)
+    }
+
+    fn total_move(&self, at: Moment) -> Option<LocalizedText> {
+        self.protocol().ring_view().total_move(self.run.observer(), at.applied)
     }
 
     fn told_request(&self, event: u32) -> Option<ToldRequest> {

@@ -59,7 +59,7 @@ impl<P: ProtocolView> Playback<P> {
             ..EventDetails::default()
         };
         for (_, note) in self.notes_on(index).iter().take(NOTES_MAX) {
-            details.notes.push(self.protocol().note(note, self.naming()));
+            details.notes.push(self.note_label(note, self.naming()));
             details.marks.extend(self.protocol().script().and_then(|script| script.mark(note)));
         }
         if let EventKind::Fired { timer, .. } = &event.kind {

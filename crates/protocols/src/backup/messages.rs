@@ -101,6 +101,9 @@ pub enum Note {
     Finds { key: u8, value: Value },
     /// A client is done with a write.
     HasWritten { key: u8, value: Value },
+    // Explanations. They come last, because the position of a variant is hashed.
+    /// No server that has reported is known to have every acknowledged write.
+    LacksSuccessor,
 }
 
 /// What survives a crash.
@@ -230,6 +233,8 @@ impl fmt::Display for Note {
             Note::HasWritten { key, value } => {
                 write!(f, "completes its write of {} = {}", key_name(*key), value_text(*value))
             }
+            // No program reads an explanation.
+            _ => fmt::Debug::fmt(self, f),
         }
     }
 }

@@ -110,6 +110,13 @@ impl Monitor {
             fx.send(backup.node_of(server), Message::Stop { term: self.term });
         }
         fx.set_timer(Timer::Patience, Span::exactly(RETRY_US));
+
+        // The others have had a whole retry interval to report.
+        if let Some(reports @ [_, ..]) = self.reports.as_deref()
+            && self.choose(backup, reports).is_none()
+        {
+            fx.explain(Note::LacksSuccessor);
+        }
         self.promote(backup, fx);
     }
 
@@ -136,13 +143,6 @@ impl Monitor {
         let lead = Message::Lead { term, in_sync, asked_us: chosen.asked_us };
         fx.send(backup.node_of(self.primary), lead);
         self.wait_for_primary(fx);
-    }
-
-    /// Whether a failover is held up: some servers have answered the monitor, but too few to choose
-    /// a primary from, or none that is in sync.
-    pub(crate) fn lacks_successor(&self, backup: &PrimaryBackup) -> bool {
-        let Some(reports) = &self.reports else { return false };
-        !reports.is_empty() && self.choose(backup, reports).is_none()
     }
 
     /// The next primary; `None` while there may be one that has more.

@@ -100,6 +100,9 @@ pub enum Note {
     Finds { key: u8, value: Value },
     /// A client is done with a write.
     HasWritten { key: u8, value: Value },
+    // Explanations. They come last, because the position of a variant is hashed.
+    /// A server holds the read of a dirty key.
+    AsksTail,
 }
 
 /// What survives a crash.
@@ -221,6 +224,8 @@ impl fmt::Display for Note {
             Note::HasWritten { key, value } => {
                 write!(f, "completes its write of {} = {}", key_name(*key), value_text(*value))
             }
+            // No program reads an explanation.
+            _ => fmt::Debug::fmt(self, f),
         }
     }
 }

@@ -167,6 +167,7 @@ impl Server {
         let is_dirty = self.is_dirty(question.access.key);
         match (protocol.reads, self.chain.tail()) {
             (Reads::Ask, Some(tail)) if is_dirty && tail != self.id => {
+                fx.explain(Note::AsksTail);
                 fx.send(protocol.node_of(tail), Message::Check(question));
             }
             (Reads::Clean, _) => self.answer_read(question, self.acknowledged, fx),

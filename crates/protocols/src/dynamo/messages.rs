@@ -51,12 +51,21 @@ pub enum Timer {
 pub enum Note {
     Keeps(Siblings),
     KeepsFor(ServerId, Siblings),
-    AsksSpare { spare: ServerId, home: ServerId },
+    AsksSpare {
+        spare: ServerId,
+        home: ServerId,
+    },
     Repairs(ServerId),
     HasHandedOff(ServerId),
     Merges(Siblings),
     Finds(Data),
     HasWritten(Data),
+    // Explanations. They come last, because the position of a variant is hashed.
+    /// A timestamp decides between two concurrent versions.
+    LastWriteWins {
+        kept: Data,
+        lost: Data,
+    },
 }
 
 impl fmt::Display for Message {
@@ -101,6 +110,8 @@ impl fmt::Display for Note {
             Note::Merges(siblings) => write!(f, "merges {siblings}"),
             Note::Finds(data) => write!(f, "reads {data}"),
             Note::HasWritten(data) => write!(f, "completes its write of {data}"),
+            // No program reads an explanation.
+            _ => fmt::Debug::fmt(self, f),
         }
     }
 }

@@ -75,6 +75,7 @@ impl Server {
         fx: &mut Fx,
     ) {
         let before = self.copies.get(&(home, key)).cloned().unwrap_or_default();
+        explain_lost_update(dynamo, &before, new, fx);
         let mut after = before.clone();
         after.add_all(dynamo, new);
         if after == before {
@@ -118,5 +119,14 @@ impl Server {
             fx.cancel_timer(Timer::Handoff);
         }
         self.write(fx);
+    }
+}
+
+/// Explains that a timestamp is about to decide between two concurrent versions.
+fn explain_lost_update(dynamo: &Dynamo, held: &Siblings, new: &Siblings, fx: &mut Fx) {
+    let (Some(held), Some(new)) = (held.iter().next(), new.iter().next()) else { return };
+    let (kept, lost) = (held.max(new), held.min(new));
+    if !dynamo.keeps_siblings && kept.change.data != lost.change.data && !kept.replaces(lost) {
+        fx.explain(Note::LastWriteWins { kept: kept.change.data, lost: lost.change.data });
     }
 }

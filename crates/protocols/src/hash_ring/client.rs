@@ -190,6 +190,12 @@ impl State {
             return self.reply_to_get(me, ask, version.max(known), fx);
         }
 
+        if self.placing.owner(place) == Some(me) {
+            fx.explain(Note::AwaitsHandover { key: ask.key });
+        } else if passed.is_some() {
+            fx.explain(Note::IsNotOwner { key: ask.key });
+        }
+
         // Nodes with different views could forward a get in a circle, so it waits for a retry.
         if passed.is_some() {
             return fx.note(Note::Waits { key: ask.key });

@@ -180,6 +180,15 @@ pub enum Note {
         number: u32,
         place: u32,
     },
+    // Explanations. They come last, because the position of a variant is hashed.
+    /// The node owns the key, but its arc has not arrived.
+    AwaitsHandover {
+        key: RequestText,
+    },
+    /// The node has a forwarded request for a key that another node owns in its view.
+    IsNotOwner {
+        key: RequestText,
+    },
 }
 
 /// A count with its noun in the right number: `1 key`, `2 keys`.
@@ -334,6 +343,8 @@ impl fmt::Display for Note {
             }
             Note::Waits { key } => write!(f, "cannot serve {key} yet"),
             Note::GivesUp { key } => write!(f, "gives up on {key}: no replica responds"),
+            // No program reads an explanation.
+            _ => fmt::Debug::fmt(self, f),
         }
     }
 }

@@ -279,8 +279,14 @@ impl Observer {
             let running = self.lineage(key, running, None);
             writes.is_any_missing |= versions.iter().any(|version| !running.contains(version));
 
+            let crashed =
+                (0..ring.count()).map(|id| world.node(NodeId(id))).filter(|it| it.state.is_none());
+            let on_disks =
+                crashed.flat_map(|node| &node.synced.written).filter(|(of, _)| *of == key);
             if let Some(latest) = versions.last().filter(|latest| !running.contains(latest))
-                && self.lineage(key, self.on_disks(ring, world, key), None).contains(latest)
+                && self
+                    .lineage(key, on_disks.map(|(_, version)| *version).collect(), None)
+                    .contains(latest)
             {
                 writes.stranded.push(key);
             }

@@ -44,12 +44,16 @@ impl State {
                 fx.note(Note::Refers { key: ask.key, to: coordinator });
                 return fx.send(coordinator, Message::Put { ask, forwarded: true });
             }
-            _ => return fx.note(Note::Waits { key: ask.key }),
+            _ => {
+                fx.explain(Note::IsNotOwner { key: ask.key });
+                return fx.note(Note::Waits { key: ask.key });
+            }
         }
 
         // Rule 5, which is ours: the arc may bring a version that the new one has to exceed.
         // `handover=after` breaks rule 5: the coordinator does not wait for it.
         if ring.transfers_first && !self.record.held.contains(place) {
+            fx.explain(Note::AwaitsHandover { key: ask.key });
             return fx.note(Note::Waits { key: ask.key });
         }
 

@@ -60,6 +60,18 @@ pub(super) fn reach(
     reach
 }
 
+/// Returns the side of a running node that is cut off from the largest side.
+pub(super) fn side_of(
+    world: &dyn WorldView<HashRing>,
+    reach: &[Reach],
+    node: NodeId,
+) -> Vec<NodeId> {
+    let outside =
+        (0..world.node_count()).map(NodeId).filter(|id| reach[id.index()] == Reach::CutOff);
+    let own = sides(world, outside.collect()).into_iter().find(|side| side.contains(&node));
+    own.unwrap_or_else(|| vec![node])
+}
+
 /// Divides nodes into sides, within which gossip gets from each node to every other.
 fn sides(world: &dyn WorldView<HashRing>, mut nodes: Vec<NodeId>) -> Vec<Vec<NodeId>> {
     if !world.any_cut(&|_| true) {

@@ -100,6 +100,8 @@ impl LockNode {
             Message::Release { token } => {
                 if let Some(index) = find(token) {
                     self.remove(index, fx);
+                } else if self.places.iter().any(|place| !place.is_closed) {
+                    fx.explain(Note::IgnoresRelease);
                 }
             }
             _ => {}
@@ -133,6 +135,7 @@ impl LockNode {
             if lock.kind == Kind::Lease {
                 self.watch(from, holder.token);
             }
+            fx.explain(Note::DeniesLock);
             return fx.send(from, Message::Wait { ask, place: None });
         }
         let token = match lock.kind {
@@ -163,6 +166,7 @@ impl LockNode {
         }
         let before = if lock.watches_lowest { 0 } else { index - 1 };
         self.watch(client, self.places[before].token);
+        fx.explain(Note::DeniesLock);
         fx.send(client, Message::Wait { ask, place: Some(token) });
     }
 

@@ -106,6 +106,10 @@ pub enum Note {
         token: Token,
         highest: Token,
     },
+    // Explanations. They come last, because the position of a variant is hashed.
+    DeniesLock,
+    /// A `Release` finds the lock held for another request.
+    IgnoresRelease,
 }
 
 impl Message {
@@ -181,6 +185,8 @@ impl fmt::Display for Note {
             Note::Refuses { token, highest } => {
                 write!(f, "rejects token {token} because it has seen {highest}")
             }
+            // No program reads an explanation.
+            _ => fmt::Debug::fmt(self, f),
         }
     }
 }

@@ -12,7 +12,10 @@ pub type Acceptor = Register<RequestText>;
 
 impl Acceptor {
     /// Restores an acceptor's promise and accepted proposal from disk.
-    pub fn start(disk: &Record) -> Acceptor {
+    pub fn start(disk: &Record, fx: &mut Effects<Paxos>) -> Acceptor {
+        if let Some(accepted) = disk.accepted {
+            fx.explain(Note::Remembers(accepted.value));
+        }
         Acceptor { promised: disk.promised, accepted: disk.accepted }
     }
 
@@ -35,7 +38,7 @@ impl Acceptor {
     fn on_prepare(&mut self, paxos: &Paxos, from: NodeId, ballot: Ballot, fx: &mut Effects<Paxos>) {
         match self.promise(ballot) {
             // This `Prepare` is a duplicate, and was already answered.
-            Reply::Known => {}
+            Reply::Known => fx.explain(Note::IgnoresKnownBallot(ballot)),
             Reply::Refused(promised) => reject(from, ballot, promised, fx),
             Reply::Fresh => {
                 // The promise is on disk before the proposer can rely on it (rule 5).
@@ -55,11 +58,16 @@ impl Acceptor {
         proposal: Proposal,
         fx: &mut Effects<Paxos>,
     ) {
+        let has_promised = self.promised >= Some(proposal.ballot);
         match self.accept(proposal, paxos.keeps_promise) {
             Reply::Refused(promised) => return reject(from, proposal.ballot, promised, fx),
             // A duplicate is answered again, but needs no write.
-            Reply::Known => {}
+            Reply::Known => fx.explain(Note::AcceptsAgain(proposal.value)),
             Reply::Fresh => {
+                if !has_promised {
+                    fx.explain(Note::AcceptsUnpromised(proposal));
+                }
+
                 // The acceptance is on disk before anybody can count it (rule 5).
                 self.persist(paxos, fx);
                 fx.note(Note::Accepts(proposal));

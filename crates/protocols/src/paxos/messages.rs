@@ -67,6 +67,24 @@ pub enum Note {
     /// A proposer takes over as the distinguished proposer.
     Leads,
     Follows(NodeId),
+    // Explanations. They come last, because the position of a variant is hashed.
+    /// An acceptor restarts with an accepted value on its disk.
+    Remembers(RequestText),
+    IgnoresKnownBallot(Ballot),
+    AcceptsUnpromised(Proposal),
+    AcceptsAgain(RequestText),
+    IgnoresOldPromise {
+        promised: Ballot,
+        ballot: Ballot,
+    },
+    /// The value that a proposer adopts is not its own.
+    MustAdopt(Proposal),
+    HearsOtherValue {
+        chosen: RequestText,
+        own: RequestText,
+    },
+    /// A request finds a proposer that has already learned the chosen value.
+    KnowsChosen(RequestText),
 }
 
 impl Message {
@@ -123,6 +141,8 @@ impl fmt::Display for Note {
             Note::Learns(value) => write!(f, "learns {value}"),
             Note::Leads => f.write_str("takes over as distinguished proposer"),
             Note::Follows(node) => write!(f, "follows P{}", node.0 + 1),
+            // No program reads an explanation.
+            _ => fmt::Debug::fmt(self, f),
         }
     }
 }

@@ -48,6 +48,7 @@
 //! The caveats are in `protocol.toml`.
 
 mod acceptor;
+mod duel;
 mod learner;
 mod messages;
 mod observer;
@@ -272,7 +273,7 @@ impl Protocol for Paxos {
     fn on_start(&self, me: NodeId, disk: &Record, fx: &mut Effects<Paxos>) -> State {
         match self.role(me) {
             Role::Proposer => State::Proposer(Proposer::start(self, me, disk, fx)),
-            Role::Acceptor => State::Acceptor(Acceptor::start(disk)),
+            Role::Acceptor => State::Acceptor(Acceptor::start(disk, fx)),
             Role::Learner => State::Learner(Learner::default()),
         }
     }

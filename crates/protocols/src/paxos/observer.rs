@@ -19,7 +19,9 @@ use splitbrain_sim::request_text::RequestText;
 use splitbrain_sim::world_view::WorldView;
 
 use crate::evidence::Reported;
+use crate::incremental::Uncompared;
 use crate::incremental::{Incremental, NodeSet};
+use crate::paxos::duel::Duel;
 use crate::paxos::{Acceptor, Paxos, Proposal, Proposer, Role, State, Store};
 
 pub const AGREEMENT: Property = Property::safety("Agreement");
@@ -49,6 +51,7 @@ pub struct Observer {
     forgotten: Vec<RequestText>,
     summary: Incremental<Summary>,
     pub(crate) evidence: Reported,
+    duel: Uncompared<Duel>,
 }
 
 /// What the observer would otherwise have to scan all acceptors for after each event.
@@ -63,13 +66,35 @@ struct Summary {
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Finding {
     Chosen(Proposal),
-    TwoChosen { first: RequestText, second: RequestText },
-    NoLongerAlone { first: RequestText, second: RequestText },
+    TwoChosen {
+        first: RequestText,
+        second: RequestText,
+    },
+    NoLongerAlone {
+        first: RequestText,
+        second: RequestText,
+    },
     NeverAsked(RequestText),
-    Forgotten { value: RequestText, holders: u16, needed: u16 },
-    Learned { who: Who, value: RequestText },
-    LearnedUnchosen { who: Who, value: RequestText },
-    LearnedTwo { who: Who, first: RequestText, second: RequestText },
+    Forgotten {
+        value: RequestText,
+        holders: u16,
+        needed: u16,
+    },
+    Learned {
+        who: Who,
+        value: RequestText,
+    },
+    LearnedUnchosen {
+        who: Who,
+        value: RequestText,
+    },
+    LearnedTwo {
+        who: Who,
+        first: RequestText,
+        second: RequestText,
+    },
+    /// An explanation: two proposers keep preempting each other.
+    Duel(Who, Who),
 }
 
 /// A node's name as users see it, such as `P1`.
@@ -110,6 +135,9 @@ impl Observer {
         self.summarize(paxos, world);
         self.check_holders(paxos, world, found);
         self.check_learners(paxos, world, found);
+        if self.chosen.is_empty() {
+            found.extend(self.duel.0.follow(paxos, world));
+        }
     }
 
     fn summarize(&mut self, paxos: &Paxos, world: &dyn WorldView<Paxos>) {
@@ -392,6 +420,9 @@ impl fmt::Display for Finding {
             }
             Finding::LearnedTwo { who, first, second } => {
                 write!(f, "{who} learned “{first}”, then “{second}”")
+            }
+            Finding::Duel(one, other) => {
+                write!(f, "{one} and {other} keep preempting each other’s ballots")
             }
         }
     }

@@ -7,6 +7,7 @@ use splitbrain_sim::time::Span;
 
 use crate::paxos::learner::{Learner, tally};
 use crate::paxos::{Ballot, Message, Note, Paxos, Proposal, Record, Timer};
+use crate::paxos_acceptor::Adopt;
 use crate::view::phrases::Phrases;
 
 /// The timeout for one phase, which exceeds a round trip and a forced write on the default network.
@@ -100,7 +101,10 @@ impl Proposer {
         fx: &mut Effects<Paxos>,
     ) {
         match self.learner.learned {
-            Some(learned) => fx.reply(learned),
+            Some(learned) => {
+                fx.explain(Note::KnowsChosen(learned));
+                fx.reply(learned);
+            }
             None => self.submit(paxos, me, PendingRequest { value, own: true }, fx),
         }
     }
@@ -172,7 +176,7 @@ impl Proposer {
             Message::Reject { ballot, promised } => {
                 self.on_reject(paxos, *ballot, *promised, fx);
             }
-            Message::Learned(value) => self.learn(*value, fx),
+            Message::Learned(value) => self.on_learned(*value, fx),
             Message::Alive => self.on_alive(me, from, fx),
             Message::Forward(value) => match self.learner.learned {
                 Some(learned) => fx.send(from, Message::Learned(learned)),
@@ -194,6 +198,11 @@ impl Proposer {
         fx: &mut Effects<Paxos>,
     ) {
         // A promise counts only for the ballot that it answers.
+        if let Some(ballot) = self.ballot()
+            && ballot > answered
+        {
+            return fx.explain(Note::IgnoresOldPromise { promised: answered, ballot });
+        }
         let Phase::Preparing { ballot, promises } = &mut self.phase else {
             return;
         };
@@ -211,15 +220,17 @@ impl Proposer {
         // it is that of the highest-numbered proposal.
         let adopted = paxos.adopt.of(promises.values().flatten().copied());
         let (ballot, adopted) = (*ballot, adopted.map(|proposal| proposal.value));
-        let Some(value) = adopted.or(self.wishes.first().map(|request| request.value)) else {
-            return;
-        };
+        let own = self.wishes.first().map(|request| request.value);
+        let Some(value) = adopted.or(own) else { return };
 
         let proposal = Proposal { ballot, value };
         fx.note(match adopted {
             Some(_) => Note::Adopts(proposal),
             None => Note::Proposes(proposal),
         });
+        if own != Some(value) && paxos.adopt == Adopt::Highest {
+            fx.explain(Note::MustAdopt(proposal));
+        }
 
         self.phase = Phase::Accepting { proposal };
         self.learner.keep_only(ballot);
@@ -282,6 +293,19 @@ impl Proposer {
         self.phase = Phase::BackingOff;
         fx.set_timer(Timer::Retry, self.randomized_timeout(paxos, BACKOFF_US));
         self.attempts += 1;
+    }
+
+    /// Handles another proposer's announcement of the chosen value.
+    fn on_learned(&mut self, chosen: RequestText, fx: &mut Effects<Paxos>) {
+        let has_adopted =
+            matches!(self.phase, Phase::Accepting { proposal } if proposal.value == chosen);
+        if let Some(request) = self.wishes.first()
+            && request.value != chosen
+            && !has_adopted
+        {
+            fx.explain(Note::HearsOtherValue { chosen, own: request.value });
+        }
+        self.learn(chosen, fx);
     }
 
     /// Records the chosen value, replies to all waiting clients with it, and stops the proposer's

@@ -38,6 +38,14 @@ pub enum Note {
     Enters {
         view: u32,
     },
+    // Explanations. They come last, because the position of a variant is hashed.
+    /// The last prepared request that a new primary proposes again.
+    CarriesOver {
+        sequence: u32,
+        digest: Digest,
+    },
+    /// No `ViewChange` in a new primary's quorum shows a prepared request.
+    CarriesNothing,
 }
 
 impl fmt::Display for Note {
@@ -67,6 +75,8 @@ impl fmt::Display for Note {
             Note::TimesOut { view } => write!(f, "times out and asks for view {view}"),
             Note::Joins { view } => write!(f, "joins the view change to view {view}"),
             Note::Enters { view } => write!(f, "enters view {view}"),
+            // No program reads an explanation.
+            _ => fmt::Debug::fmt(self, f),
         }
     }
 }

@@ -117,9 +117,14 @@ impl Replica {
     fn enter(&mut self, pbft: &Pbft, signed: &Shared<NewView>, fx: &mut Effects<Pbft>) {
         let view = signed.body.view;
         fx.note(Note::Enters { view });
+        if signed.by == self.id {
+            explain_carried_requests(&signed.body, fx);
+        }
+
         (self.record.view, self.record.new_view) = (view, Some(signed.clone()));
         self.forget_earlier_views();
         self.restart_timer(pbft, fx);
+
         // The proposals of `NewView` come first, so that no early message can displace them.
         let early = std::mem::take(&mut self.early);
         for pre_prepare in signed.body.pre_prepares.iter().copied().chain(early) {
@@ -190,4 +195,13 @@ fn is_proof(pbft: &Pbft, Certificate { pre_prepare, prepares }: &Certificate) ->
         false => matching.count(),
     };
     pre_prepare.is_genuine && pre_prepare.by == primary && votes + 1 >= pbft.quorum()
+}
+
+/// Explains what a primary carries into its new view, unless it skips prepared requests.
+fn explain_carried_requests(new_view: &NewView, fx: &mut Effects<Pbft>) {
+    if new_view.view_changes.iter().all(|change| change.body.prepared.is_empty()) {
+        fx.explain(Note::CarriesNothing);
+    } else if let Some(last) = new_view.pre_prepares.last() {
+        fx.explain(Note::CarriesOver { sequence: last.body.sequence, digest: last.body.digest });
+    }
 }

@@ -3,6 +3,7 @@
 
 use splitbrain_sim::protocol::Effects;
 
+use crate::quorum::majority;
 use crate::raft::{
     Change, Changes, ClientNote, Content, Entry, Joint, Members, Message, Note, Raft,
     ReplicatedLog, Role, Server, ServerId, Servers,
@@ -148,6 +149,10 @@ impl Server {
     /// Appends a configuration entry to the leader's log and replicates it. The configuration takes
     /// effect at once, before it is committed (dissertation §4.1).
     fn append_configuration(&mut self, raft: &Raft, members: Members, fx: &mut Effects<Raft>) {
+        let voters = members.voters.len();
+        if majority(voters) > majority(self.members(raft).voters.len()) {
+            fx.explain(Note::MajorityGrows { voters });
+        }
         self.log.push(Entry { term: self.term, content: Content::Members(members) });
         fx.note(Note::Changes(members));
 

@@ -73,6 +73,8 @@ impl Hash for Note {
             Note::DiscardsCorrupt(entry) => (33_isize, entry).hash(state),
             Note::IsRecovering => 34_isize.hash(state),
             Note::RecoveryTimesOut => 35_isize.hash(state),
+            // An explanation is in no run's hash.
+            _ => {}
         }
     }
 }

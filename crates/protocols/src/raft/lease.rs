@@ -56,4 +56,10 @@ impl Server {
         let is_running = leader.lease.is_some_and(|lease| fx.clock_us() < lease.until_us);
         is_running && self.log.term_at(self.commit) == Some(self.term)
     }
+
+    /// Whether the leader has had a lease in this term, which has run out by its clock.
+    pub(super) fn has_lease_expired(&self, fx: &Effects<Raft>) -> bool {
+        let Role::Leader(leader) = &self.role else { return false };
+        leader.lease.is_some_and(|lease| (1..=fx.clock_us()).contains(&lease.until_us))
+    }
 }

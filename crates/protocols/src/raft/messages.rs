@@ -212,6 +212,23 @@ pub enum Note {
     IsRecovering,
     /// A leader could neither repair nor discard an entry within an election timeout.
     RecoveryTimesOut,
+    // Explanations
+    /// The log has an entry at that index, but of another term.
+    Conflicts(Position),
+    /// A follower keeps its entries after the last one of an overtaken `AppendEntries`.
+    KeepsLater {
+        index: u32,
+    },
+    /// A quorum has this entry, but it is of an earlier term.
+    HoldsCommit(Position),
+    HoldsRead,
+    /// A new leader's no-op follows entries that it does not know to be committed.
+    AppendsNoop,
+    LeaseHasExpired,
+    /// A new configuration of so many voters needs a larger majority than the old one.
+    MajorityGrows {
+        voters: u16,
+    },
 }
 
 /// The durable state of a client or a server, which survives a crash.
@@ -405,6 +422,8 @@ impl fmt::Display for Note {
             Note::DiscardsCorrupt(entry) => write!(f, "discards corrupt {entry} as uncommitted"),
             Note::IsRecovering => f.write_str("serves no requests until its log is repaired"),
             Note::RecoveryTimesOut => f.write_str("steps down: it cannot repair its log"),
+            // No program reads an explanation.
+            _ => fmt::Debug::fmt(self, f),
         }
     }
 }

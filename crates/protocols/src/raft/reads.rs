@@ -64,13 +64,20 @@ impl Server {
         // Rule 8: the read waits until a majority confirms that this server still leads.
         // `reads=log` is a variant: it goes through the log like a write.
         if is_read && raft.reads != Reads::Log {
+            if self.has_lease_expired(fx) {
+                fx.explain(Note::LeaseHasExpired);
+            }
             let read = Read { client, operation, key: access.key, round: None };
             let is_same = |known: &Read| (known.client, known.operation) == (client, operation);
             if !self.reads.iter().any(is_same) {
                 self.reads.push(read);
             }
             self.start_read_round(raft, fx);
-            return self.answer_confirmed_reads(raft, fx);
+            self.answer_confirmed_reads(raft, fx);
+            if self.reads.iter().any(is_same) {
+                fx.explain(Note::HoldsRead);
+            }
+            return;
         }
 
         // Rule 7: a retry of the client's latest applied command gets the same answer again.

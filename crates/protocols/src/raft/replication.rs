@@ -50,6 +50,9 @@ impl Server {
         // Rule 6: the no-op gives the leader an entry of its own term to commit.
         // `noop=off` breaks rule 6: earlier entries stay uncommitted until a client writes.
         if raft.has_noop {
+            if self.commit < self.log.length() {
+                fx.explain(Note::AppendsNoop);
+            }
             self.log.push(Entry { term: self.term, content: Content::Noop });
         }
         self.send_entries(raft, fx);
@@ -168,6 +171,9 @@ impl Server {
         // Step 2: reply false if the log has no entry at `prevLogIndex` with `prevLogTerm`.
         if !self.passes_consistency_check(raft, *previous) {
             fx.note(Note::Lacks(*previous));
+            if previous.index <= self.log.length() {
+                fx.explain(Note::Conflicts(*previous));
+            }
             return Some(self.rejection(*previous, *round));
         }
 
@@ -256,6 +262,10 @@ impl Server {
         } else {
             let stored = (index + 1..).zip(entries).take_while(|it| is_stored(*it)).count();
             if stored == entries.len() {
+                let last = index + stored as u32;
+                if stored > 0 && last < self.log.length() {
+                    fx.explain(Note::KeepsLater { index: last });
+                }
                 return;
             }
             (index + stored as u32).max(start)
@@ -355,8 +365,12 @@ impl Server {
 
         // It counts only if `log[N].term == currentTerm`.
         // `commit=counted` breaks rule 6: an entry of any term counts.
-        let is_current_term = self.log.term_at(index) == Some(self.term);
-        if !is_current_term && raft.commit != Commit::Counted {
+        let term = self.log.term_at(index);
+        if term != Some(self.term) && raft.commit != Commit::Counted {
+            // Otherwise old entries travel with the no-op, and commit with it.
+            if index > self.commit && (!raft.has_noop || raft.sends_one) {
+                fx.explain(Note::HoldsCommit(Position { term: term.unwrap_or_default(), index }));
+            }
             return;
         }
         self.commit_and_apply(index, raft, fx);

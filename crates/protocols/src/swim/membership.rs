@@ -106,6 +106,8 @@ impl Node<'_> {
             self.adopt(update);
         } else if update.entry == known {
             self.confirm(update);
+        } else if update.entry.status != known.status {
+            self.fx.explain(Note::IgnoresUpdate(update.member));
         }
     }
 

@@ -90,6 +90,11 @@ pub enum Note {
     Refutes(u32),
     /// With the factor by which Lifeguard stretches the period.
     Stretches(u8),
+    // Explanations. They come last, because the position of a variant is hashed.
+    /// An update on this member contradicts a newer one.
+    IgnoresUpdate(NodeId),
+    /// The ack of this member comes through a relay.
+    HearsThroughRelay(NodeId),
 }
 
 /// The name that users see: `N1` for the first node.
@@ -201,6 +206,8 @@ impl Display for Note {
             Note::Hears(member, status) => write!(f, "hears that {} is {status}", Name(member)),
             Note::Refutes(incarnation) => write!(f, "refutes with incarnation {incarnation}"),
             Note::Stretches(factor) => write!(f, "sets its health multiplier to ×{factor}"),
+            // No program reads an explanation.
+            _ => fmt::Debug::fmt(self, f),
         }
     }
 }

@@ -90,7 +90,12 @@ impl Node<'_> {
                 self.send(origin, Body::Ack { seq, origin: None });
             }
             Body::Ack { seq, origin: None } => {
-                if seq == self.state.seq && self.state.probe.take().is_some() {
+                if seq == self.state.seq
+                    && let Some(probe) = self.state.probe.take()
+                {
+                    if from != probe.target {
+                        self.fx.explain(Note::HearsThroughRelay(probe.target));
+                    }
                     self.fx.cancel_timer(Timer::Ack);
                     self.adjust_health(-1);
                 }

@@ -121,6 +121,11 @@ pub enum Note {
     },
     /// This replica has restarted since it sent the message.
     IgnoresOldIncarnation(ServerId),
+    // Explanations. They come last, because the position of a variant is hashed.
+    IgnoresWhileRecovering,
+    IgnoresOldPrimary {
+        view: u32,
+    },
 }
 
 /// What survives a crash: how often the node has started. Answers to an earlier start are not for a
@@ -239,6 +244,8 @@ impl fmt::Display for Note {
             Note::IgnoresOldIncarnation(sender) => {
                 write!(f, "ignores the message, because {sender} has restarted since")
             }
+            // No program reads an explanation.
+            _ => fmt::Debug::fmt(self, f),
         }
     }
 }

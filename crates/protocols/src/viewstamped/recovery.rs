@@ -65,6 +65,7 @@ impl Replica {
         fx: &mut Effects<Viewstamped>,
     ) -> bool {
         if view < self.view {
+            fx.explain(Note::IgnoresOldPrimary { view });
             return false;
         }
         if view == self.view && self.is_normal() {

@@ -183,9 +183,10 @@ impl Replica {
             _ => (&CrashVector::default(), message),
         };
         if let Status::Recovering { .. } = self.status {
-            if let Message::RecoveryResponse { view, nonce, state } = message
-                && self.merge_vector(vr, sender, vector, fx)
-            {
+            let Message::RecoveryResponse { view, nonce, state } = message else {
+                return fx.explain(Note::IgnoresWhileRecovering);
+            };
+            if self.merge_vector(vr, sender, vector, fx) {
                 self.on_recovery_response(vr, sender, (*view, *nonce), state, fx);
             }
             return;

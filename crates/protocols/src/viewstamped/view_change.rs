@@ -131,7 +131,10 @@ impl Replica {
         commit: u32,
         fx: &mut Effects<Viewstamped>,
     ) {
-        if view < self.view || view == self.view && self.is_normal() {
+        if view < self.view {
+            return fx.explain(Note::IgnoresOldPrimary { view });
+        }
+        if view == self.view && self.is_normal() {
             return;
         }
         self.log = log.clone();

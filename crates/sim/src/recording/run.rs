@@ -4,6 +4,7 @@ use std::cell::RefCell;
 
 use crate::event::{Event, EventCategory, EventKind};
 use crate::fault::Fault;
+use crate::protocol::EXPLAINS;
 use crate::protocol::{GOAL_LOST, Goal, Protocol};
 use crate::recording::cursor::Cursor;
 use crate::recording::load::Load;
@@ -278,6 +279,9 @@ impl<P: Protocol> Run<P> {
         let is_twin = matches!(event.kind, EventKind::Twinned { .. });
         let is_byzantine = is_twin || matches!(event.kind, EventKind::Lied { .. });
         self.trace.push(event);
+        for note in self.latest.explanations.due.drain(..) {
+            self.trace.explained_notes.push((index, note));
+        }
         let EventRecord { time, category, node, answers, .. } = self.trace.events[index as usize];
 
         if is_twin || matches!(category, EventCategory::Cut | EventCategory::Heal) {
@@ -309,7 +313,11 @@ impl<P: Protocol> Run<P> {
             if is_script {
                 self.load.add_finding(&self.setup.protocol, &found.finding);
             }
-            self.trace.observations.push((index, found));
+            if found.bears_on == EXPLAINS {
+                self.trace.explained_findings.push((index, found.finding));
+            } else {
+                self.trace.observations.push((index, found));
+            }
         }
 
         // A reply to a client is progress, so it restarts the wait for the goal.

@@ -150,6 +150,10 @@ pub struct Trace<P: Protocol> {
     pub observations: Vec<(u32, Observation<P::Finding>)>,
     /// Notes of the protocol, each with its event.
     pub notes: Vec<(u32, P::Note)>,
+    /// What handlers have [explained](crate::protocol::Effects::explain), each with its event.
+    pub explained_notes: Vec<(u32, P::Note)>,
+    /// What the observer has [explained](Observation::explanation), each with its event.
+    pub explained_findings: Vec<(u32, P::Finding)>,
     /// Changes of the liveness goal: event, time and new status. A reply to a client is progress,
     /// so it restarts the wait for the goal.
     pub goals: Vec<(u32, Time, Goal)>,
@@ -183,6 +187,8 @@ impl<P: Protocol> Default for Trace<P> {
             messages: Vec::new(),
             observations: Vec::new(),
             notes: Vec::new(),
+            explained_notes: Vec::new(),
+            explained_findings: Vec::new(),
             goals: Vec::new(),
             intervals: Vec::new(),
             writes: Vec::new(),
@@ -342,6 +348,8 @@ impl<P: Protocol> Trace<P> {
 
         self.observations.truncate(self.observations.partition_point(|(at, _)| *at < count));
         self.notes.truncate(self.notes.partition_point(|(at, _)| *at < count));
+        self.explained_notes.retain(|(at, _)| *at < count);
+        self.explained_findings.retain(|(at, _)| *at < count);
         self.goals.truncate(self.goals.partition_point(|(at, ..)| *at < count));
         self.lies.retain(|(at, ..)| *at < count);
         self.byzantine.retain(|(at, _)| *at < count);

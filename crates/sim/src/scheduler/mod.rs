@@ -6,6 +6,7 @@ pub mod clock;
 mod connections;
 #[doc(hidden)]
 pub mod effects;
+mod explanations;
 pub mod fault_injection;
 pub mod flight;
 #[doc(hidden)]
@@ -28,6 +29,7 @@ use crate::event::{Event, EventKind, LossReason, MessageId};
 use crate::fault::TimedFault;
 use crate::fingerprint::Fingerprint;
 use crate::protocol::{Effect, NodeId, Protocol};
+use crate::scheduler::explanations::Explanations;
 use crate::scheduler::flight::{Flight, Flights};
 use crate::scheduler::link_layer::LinkLayer;
 use crate::scheduler::node_runtime::NodeRuntime;
@@ -108,6 +110,7 @@ pub struct Simulation<P: Protocol> {
     pub(crate) hash: Option<Fingerprint>,
     /// The actions applied so far, if they are recorded.
     actions: Option<Vec<Action<P>>>,
+    pub(crate) explanations: Explanations<P>,
 }
 
 impl<P: Protocol> Simulation<P> {
@@ -144,6 +147,7 @@ impl<P: Protocol> Simulation<P> {
             burst: (Time::ZERO, 0),
             hash: Some(Fingerprint::default()),
             actions: None,
+            explanations: Explanations::new(),
         }
     }
 
@@ -278,6 +282,7 @@ impl<P: Protocol> Simulation<P> {
             if let Some(hash) = &mut self.hash {
                 hash.add(&event);
             }
+            self.explanations.follow(&event.kind);
             return Some(event);
         }
     }
@@ -382,7 +387,11 @@ impl<P: Protocol> Simulation<P> {
     /// Applies an action to the world and returns its effects. The action is also recorded if
     /// [`Simulation::record_actions`] was called.
     fn apply(&mut self, setup: &SimulationConfig<P>, action: Action<P>) -> Vec<Effect<P>> {
-        let effects = self.world.apply_except_in_flight(&setup.protocol, &action);
+        let mut explained = Vec::new();
+        let effects = self.world.apply_except_in_flight(&setup.protocol, &action, &mut explained);
+        if let Some(node) = reacting_node(&action) {
+            self.explanations.add(node, explained);
+        }
 
         // The transition relation sees neither the losses nor the copies that a link layer hides.
         if let Some(actions) = &mut self.actions

@@ -31,6 +31,7 @@ use std::sync::Arc;
 
 use litemap::LiteMap;
 
+use crate::protocol::Explanation;
 use crate::protocol::{Effect, Effects, NodeId, Protocol};
 use crate::time::Span;
 use crate::world::action::{Action, Envelope, FaultBudget, consume};
@@ -44,6 +45,9 @@ use crate::world::network::{Link, Network};
 /// A sorted block of client requests that have been made. Copies of a world share these blocks,
 /// because the recording of a long run keeps many copies.
 type RequestBlock<P> = LiteMap<(NodeId, <P as Protocol>::Request), ()>;
+
+/// The explanations of one reaction.
+type Explained<P> = Vec<Explanation<<P as Protocol>::Note>>;
 
 const REQUESTS_PER_BLOCK: usize = 64;
 
@@ -226,7 +230,7 @@ impl<P: Protocol> World<P> {
 
         let mut started = Vec::with_capacity(world.nodes.len());
         for id in (0..protocol.nodes()).map(NodeId) {
-            started.push(world.start(protocol, id));
+            started.push(world.start(protocol, id, &mut Vec::new()));
         }
         (world, started)
     }
@@ -312,7 +316,7 @@ impl<P: Protocol> World<P> {
         let effects = if self.try_apply_partition(action) {
             Vec::new()
         } else {
-            self.apply_except_in_flight(protocol, action)
+            self.apply_except_in_flight(protocol, action, &mut Vec::new())
         };
 
         // The network follows: a new twin inherits its original's messages, and what the step has
@@ -330,13 +334,15 @@ impl<P: Protocol> World<P> {
     }
 
     /// Applies an action like [`World::apply`], but leaves the messages in flight alone. Timed runs
-    /// call this directly, because their scheduler keeps the messages.
+    /// call this directly, because their scheduler keeps the messages. The handler's explanations
+    /// go to `explained`.
     pub(super) fn apply_except_in_flight(
         &mut self,
         protocol: &P,
         action: &Action<P>,
+        explained: &mut Explained<P>,
     ) -> Vec<Effect<P>> {
-        let mut effects = self.dispatch(protocol, action);
+        let mut effects = self.dispatch(protocol, action, explained);
         if !self.twins().is_empty()
             && let Some(sender) = action.sender()
         {
@@ -347,11 +353,18 @@ impl<P: Protocol> World<P> {
 
     /// Calls the protocol's handler for an action, or applies the action as a fault, and returns
     /// the effects.
-    fn dispatch(&mut self, protocol: &P, action: &Action<P>) -> Vec<Effect<P>> {
+    fn dispatch(
+        &mut self,
+        protocol: &P,
+        action: &Action<P>,
+        explained: &mut Explained<P>,
+    ) -> Vec<Effect<P>> {
         match action {
             Action::Deliver(Envelope { from, to, message }) => {
                 let from = self.original(*from);
-                self.react(*to, |me, state, fx| protocol.on_message(me, state, from, message, fx))
+                self.react(*to, explained, |me, state, fx| {
+                    protocol.on_message(me, state, from, message, fx)
+                })
             }
             Action::Duplicate(_) => {
                 consume(&mut self.budget.duplicates);
@@ -361,22 +374,28 @@ impl<P: Protocol> World<P> {
                 let timers = &mut self.node_mut(*node).timers;
                 debug_assert_eq!(timers.iter().filter(|armed| armed.timer == *timer).count(), 1);
                 timers.retain(|armed| armed.timer != *timer);
-                self.react(*node, |me, state, fx| protocol.on_timer(me, state, timer, fx))
+                self.react(*node, explained, |me, state, fx| {
+                    protocol.on_timer(me, state, timer, fx)
+                })
             }
             Action::Sync { node } => self.sync(protocol, *node),
             Action::Choose { node, choice } => {
                 self.node_mut(*node).choices.clear();
-                self.react(*node, |me, state, fx| protocol.on_choice(me, state, choice, fx))
+                self.react(*node, explained, |me, state, fx| {
+                    protocol.on_choice(me, state, choice, fx)
+                })
             }
             Action::Request { node, request } => {
                 self.record_request(*node, request);
-                self.react(*node, |me, state, fx| protocol.on_request(me, state, request, fx))
+                self.react(*node, explained, |me, state, fx| {
+                    protocol.on_request(me, state, request, fx)
+                })
             }
             Action::Refuse { node, request } => {
                 self.record_request(*node, request);
                 Vec::new()
             }
-            _ => self.apply_fault(protocol, action),
+            _ => self.apply_fault(protocol, action, explained),
         }
     }
 
@@ -388,7 +407,12 @@ impl<P: Protocol> World<P> {
 
     /// Applies a fault, a recovery or a clock tick, and charges the fault budget. Only a restart
     /// returns effects.
-    fn apply_fault(&mut self, protocol: &P, action: &Action<P>) -> Vec<Effect<P>> {
+    fn apply_fault(
+        &mut self,
+        protocol: &P,
+        action: &Action<P>,
+        explained: &mut Explained<P>,
+    ) -> Vec<Effect<P>> {
         match action {
             Action::Crash { node, torn } => self.crash(protocol, *node, *torn),
             Action::Restart { node, disk_lost } => {
@@ -400,7 +424,7 @@ impl<P: Protocol> World<P> {
                 } else {
                     consume(&mut self.budget.restarts);
                 }
-                return self.start(protocol, *node);
+                return self.start(protocol, *node, explained);
             }
             Action::Pause { node } => {
                 self.node_mut(*node).paused = true;
@@ -477,13 +501,14 @@ impl<P: Protocol> World<P> {
     }
 
     /// Starts or restarts a node from the record on its disk, and returns the effects.
-    fn start(&mut self, protocol: &P, id: NodeId) -> Vec<Effect<P>> {
+    fn start(&mut self, protocol: &P, id: NodeId, explained: &mut Explained<P>) -> Vec<Effect<P>> {
         let me = self.original(id);
         let node = self.node_mut(id);
         node.torn = false;
 
         let mut fx = Effects::new(node.clock_us);
         node.state = Some(protocol.on_start(me, &node.synced, &mut fx));
+        *explained = std::mem::take(&mut fx.explanations);
         node.apply_effects(fx.take())
     }
 
@@ -524,6 +549,7 @@ impl<P: Protocol> World<P> {
     fn react(
         &mut self,
         id: NodeId,
+        explained: &mut Explained<P>,
         reaction: impl FnOnce(NodeId, &mut P::State, &mut Effects<P>),
     ) -> Vec<Effect<P>> {
         let me = self.original(id);
@@ -534,6 +560,7 @@ impl<P: Protocol> World<P> {
         if let Some(state) = node.state.as_mut() {
             reaction(me, state, &mut fx);
         }
+        *explained = std::mem::take(&mut fx.explanations);
         node.apply_effects(fx.take())
     }
 }

@@ -14,6 +14,7 @@ use crate::byzantine::Byzantine;
 use crate::event_text;
 use crate::groups::{cut_off, groups_of};
 use crate::naming::Naming;
+use crate::note_text::NoteContext;
 use crate::protocol_view::ProtocolView;
 
 /// A long counterexample keeps only this many steps at its start, and `LAST_STEPS` at its end.
@@ -275,9 +276,14 @@ fn effects<P: ProtocolView>(run: &Run<P>, event: &Event<P>, lang: Lang) -> Vec<S
     });
     let others = event.effects.iter().filter_map(|effect| match effect {
         Effect::Reply(response) => Some(text!(lang, "answers {response}", "响应 {response}")),
-        Effect::Note(note) => {
-            Some(run.setup().protocol.note(note, Naming::ForPrograms).get(lang).to_string())
-        }
+        Effect::Note(note) => Some(
+            run.setup()
+                .protocol
+                .note(note, &NoteContext::for_label(Naming::ForPrograms))
+                .label
+                .get(lang)
+                .to_string(),
+        ),
         Effect::Persist(_) => Some(text!(lang, "waits for its disk", "等待写盘")),
         _ => None,
     });

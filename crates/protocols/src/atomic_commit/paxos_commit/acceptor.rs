@@ -253,6 +253,7 @@ impl Acceptor {
         match reply {
             Reply::Known => {}
             Reply::Refused(promised) => {
+                fx.explain(Note::RejectsBallot(transaction.id));
                 self.send(config, me, leader, Message::Reject(transaction.id, promised), fx);
             }
             Reply::Fresh => {
@@ -295,6 +296,9 @@ impl Acceptor {
         let leader = config.ranked(transaction.id, proposal.ballot.proposer);
         match case.register.accept(proposal, config.keeps_promise) {
             Reply::Refused(promised) => {
+                if leader != me {
+                    fx.explain(Note::RejectsProposal(transaction.id));
+                }
                 return self.send(
                     config,
                     me,

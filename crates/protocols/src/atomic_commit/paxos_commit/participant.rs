@@ -60,7 +60,7 @@ impl Participant {
         if self.bank.phase(transaction.id).is_none() {
             let given = self.bank.take_up(config, config.roles.index(me), transaction, fx);
             voted(config, transaction, given, fx);
-        } else if let Some(given) = self.bank.vote_again(transaction.id) {
+        } else if let Some(given) = self.bank.vote_again(transaction.id, fx) {
             vote(config, transaction, given, fx);
         }
     }
@@ -76,12 +76,16 @@ impl Participant {
         let id = transaction.id;
         match (self.bank.phase(id), outcome) {
             (Some(Phase::Prepared), _) | (Some(Phase::Waiting), Outcome::Abort) => {
+                if self.bank.phase(id) == Some(Phase::Prepared) {
+                    fx.explain(Note::Hears(id, outcome));
+                }
                 fx.cancel_timer(Timer::Doubt(id));
                 self.bank.finish(config, config.roles.index(me), id, outcome, fx);
             }
             // So that a Prepare that is still on its way is refused.
             (None, Outcome::Abort) => self.bank.abort(transaction, config.forces(outcome), fx),
             (None | Some(Phase::Waiting), Outcome::Commit) => fx.note(Note::KnowsNothing(id)),
+            _ if self.bank.has_ended(id, outcome) => fx.explain(Note::IgnoresRepeated(id, outcome)),
             _ => {}
         }
         self.wake(config, me, fx);
@@ -141,6 +145,9 @@ fn voted(
 
 /// Sends the vote to as many acceptors as can choose it, and no more (rule 2).
 fn vote(config: &PaxosCommit, transaction: Transaction, vote: Vote, fx: &mut Effects<PaxosCommit>) {
+    if vote == Vote::Yes {
+        fx.explain(Note::VotesYes(transaction.id));
+    }
     for acceptor in config.acceptor_ids(transaction.id).take(usize::from(config.tolerates) + 1) {
         fx.send(acceptor, Message::Vote(transaction, vote));
     }

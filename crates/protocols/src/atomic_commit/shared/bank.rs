@@ -120,14 +120,23 @@ impl Bank {
 
     /// The answer to a late copy of `Prepare`: the vote as it was given. A participant that has
     /// voted yes and ended the transaction since then does not answer.
-    pub fn vote_again(&self, id: Id) -> Option<Vote> {
+    pub fn vote_again<P: CommitProtocol>(&self, id: Id, fx: &mut Effects<P>) -> Option<Vote> {
         let is_prepared = || self.log.of(id).any(|record| record.kind == Kind::Prepare);
         match self.phase(id)? {
             Phase::Prepared | Phase::Precommitted => Some(Vote::Yes),
             Phase::ReadOnly => Some(Vote::ReadOnly),
-            Phase::Aborted => (!is_prepared()).then_some(Vote::No),
-            Phase::Waiting | Phase::Committed => None,
+            Phase::Aborted if !is_prepared() => {
+                fx.explain(Note::HasAborted(id));
+                Some(Vote::No)
+            }
+            Phase::Waiting | Phase::Committed | Phase::Aborted => None,
         }
+    }
+
+    /// Whether the participant has carried out this outcome of a transaction.
+    pub fn has_ended(&self, id: Id, outcome: Outcome) -> bool {
+        let phase = if outcome == Outcome::Commit { Phase::Committed } else { Phase::Aborted };
+        self.phase(id) == Some(phase)
     }
 
     fn set(&mut self, id: Id, phase: Phase) {
@@ -195,6 +204,10 @@ impl Bank {
             return Some(self.refuse(config, transaction, fx));
         }
         fx.cancel_timer(P::lock_timer(id));
+        for read in here.iter().filter(|operation| !operation.writes()) {
+            let balance = self.visible(terms, at, read);
+            fx.explain(Note::Reads { id, account: read.account, balance });
+        }
 
         // `ro=on` is a variant: either outcome leaves these accounts as they are.
         if terms.read_only && here.iter().all(|operation| !operation.writes()) {

@@ -3,6 +3,7 @@
 //! its own way of reaching the decision.
 
 pub(crate) mod bank;
+mod deadlock;
 pub mod log;
 mod notes;
 mod observer;

@@ -59,6 +59,30 @@ pub enum Note {
     PresumesForgotten(Id, Outcome),
     /// Paxos Commit: all votes are in, and too few acceptors have accepted them.
     QuorumMissing(Id),
+    // Explanations. They come last, because the position of a variant is hashed.
+    VotesYes(Id),
+    /// A `Prepare` arrives after the abort.
+    HasAborted(Id),
+    /// What a transaction reads, as it takes its locks.
+    Reads {
+        id: Id,
+        account: Account,
+        balance: i64,
+    },
+    /// These participants have voted no.
+    Vetoed(Id, Members),
+    SendsAgain(Id, Outcome),
+    /// A participant in doubt gets a decision after it has asked, or from another leader.
+    Hears(Id, Outcome),
+    /// A participant gets a decision that it has carried out, and only acknowledges it.
+    AcknowledgesAgain(Id, Outcome),
+    /// The same where the decision needs no acknowledgement.
+    IgnoresRepeated(Id, Outcome),
+    /// Three-phase commit: a backup coordinator's own state dictates the outcome.
+    Terminates(Id, Outcome),
+    /// Paxos Commit: an acceptor has promised a higher ballot.
+    RejectsBallot(Id),
+    RejectsProposal(Id),
 }
 
 impl Note {
@@ -96,7 +120,18 @@ impl Note {
             | Note::GivesUp(id, _)
             | Note::PresumesForgotten(id, _)
             | Note::QuorumMissing(id)
-            | Note::KnowsNothing(id) => *id,
+            | Note::KnowsNothing(id)
+            | Note::VotesYes(id)
+            | Note::HasAborted(id)
+            | Note::Reads { id, .. }
+            | Note::Vetoed(id, _)
+            | Note::SendsAgain(id, _)
+            | Note::Hears(id, _)
+            | Note::AcknowledgesAgain(id, _)
+            | Note::IgnoresRepeated(id, _)
+            | Note::Terminates(id, _)
+            | Note::RejectsBallot(id)
+            | Note::RejectsProposal(id) => *id,
         }
     }
 
@@ -153,6 +188,8 @@ impl Note {
             }
             Note::QuorumMissing(_) => "times out waiting for a quorum[ on @]".into(),
             Note::KnowsNothing(_) => "finds no trace of [@|the transaction] in its log".into(),
+            // No program reads an explanation.
+            _ => return format!("{self:?}"),
         };
         terms.fill(&template, id)
     }

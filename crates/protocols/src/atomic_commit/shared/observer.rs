@@ -23,6 +23,7 @@ use splitbrain_sim::protocol::{NodeId, Observation, Property};
 use splitbrain_sim::world_view::WorldView;
 
 use crate::atomic_commit::shared::bank::{Bank, OPENING_BALANCE, Part, Phase};
+use crate::atomic_commit::shared::deadlock::{self, Wait};
 use crate::atomic_commit::shared::log::{Kind, Log};
 use crate::atomic_commit::shared::sentence::Terms;
 use crate::atomic_commit::shared::summary::{BankSummary, Summary, insert};
@@ -30,6 +31,7 @@ use crate::atomic_commit::shared::transaction::{Id, Members, Transaction};
 use crate::atomic_commit::shared::{CommitProtocol, Outcome, Who};
 use crate::evidence::Reported;
 use crate::incremental::Incremental;
+use crate::incremental::Uncompared;
 
 pub const ATOMICITY: Property = Property::safety("Atomicity");
 pub const VALIDITY: Property = Property::safety("Validity");
@@ -49,6 +51,8 @@ pub struct Observer {
     dirty: LiteMap<(Id, Id), ()>,
     summary: Incremental<Summary>,
     pub(crate) evidence: Reported,
+    /// The cycle of waits that has been explained last.
+    deadlock: Uncompared<Vec<Wait>>,
 }
 
 /// The history of one transaction.
@@ -113,6 +117,8 @@ pub enum Finding {
         id: Id,
         writer: Id,
     },
+    /// An explanation: a cycle of transactions that wait for each other's locks.
+    Deadlock(Vec<Wait>),
 }
 
 type Found = Vec<Observation<Finding>>;
@@ -222,12 +228,30 @@ impl Observer {
             let was_prepared = |id| self.fates.get(&id).is_some_and(|it| it.prepared.contains(at));
             summary.banks[usize::from(at)].settle(world, was_prepared);
         }
+        found.extend(self.look_for_deadlock(&summary));
         if changed == all {
             let down = |node| Some(world.node(node)).filter(|at| at.state.is_none());
             let kinds = |node| down(node).map_or_else(Vec::new, |at| at.synced.latest_kinds());
             summary.latest_kinds = roles.coordinator_ids().map(kinds).collect();
         }
         self.summary.0 = Some(summary);
+    }
+
+    /// Explains a deadlock when it arises.
+    fn look_for_deadlock(&mut self, summary: &Summary) -> Option<Observation<Finding>> {
+        let mut waits = Vec::new();
+        for (at, bank) in (0..).zip(&summary.banks) {
+            waits.extend(deadlock::waits(at, &bank.open));
+        }
+
+        // The locks of an aborted transaction are about to be released.
+        let is_aborted =
+            |fate: &TransactionRecord| !fate.decided_abort.is_empty() || !fate.aborted.is_empty();
+        waits.retain(|wait| !self.fates.get(&wait.holder).is_some_and(is_aborted));
+
+        let cycle = deadlock::cycle(waits).filter(|cycle| *cycle != self.deadlock.0)?;
+        self.deadlock.0 = cycle.clone();
+        Some(Observation::explanation(Finding::Deadlock(cycle)))
     }
 
     /// Judges durability and conservation.
@@ -618,6 +642,8 @@ impl Finding {
                 let writer = (terms.transaction)(*writer);
                 (id, format!("@ reads an uncommitted write of {writer} at {who}"))
             }
+            // No program reads an explanation.
+            Finding::Deadlock(_) => return format!("{self:?}"),
             Finding::AddsUpTo { total, expected } => {
                 return format!("the total balance is {total} instead of {expected}");
             }

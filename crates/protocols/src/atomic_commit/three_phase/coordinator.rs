@@ -119,6 +119,10 @@ impl Coordinator {
         let outcome = votes.outcome(transaction.members(), late, config.all_must_vote_yes);
         let Some(outcome) = outcome else { return };
         fx.cancel_timer(Timer::Votes(id));
+        if config.all_must_vote_yes && !votes.no.is_empty() {
+            fx.explain(Note::Vetoed(id, votes.no));
+        }
+
         if outcome == Outcome::Abort || !config.precommits {
             return self.decide(
                 config,

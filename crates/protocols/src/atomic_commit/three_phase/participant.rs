@@ -110,7 +110,7 @@ impl Participant {
         if self.bank.phase(transaction.id).is_none() {
             let given = self.bank.take_up(config, config.roles.index(me), transaction, fx);
             voted(transaction, given, fx);
-        } else if self.bank.vote_again(transaction.id) == Some(Vote::No) {
+        } else if self.bank.vote_again(transaction.id, fx) == Some(Vote::No) {
             vote(transaction, Vote::No, fx);
         }
     }
@@ -145,6 +145,7 @@ impl Participant {
     ) {
         match (self.bank.phase(transaction.id), outcome) {
             (Some(phase), _) if phase.is_in_doubt() => {
+                fx.explain(Note::Hears(transaction.id, outcome));
                 self.finish(config, me, transaction.id, outcome, fx);
             }
             (Some(Phase::Waiting), Outcome::Abort) => {
@@ -154,6 +155,9 @@ impl Participant {
             (None, Outcome::Abort) => self.bank.abort(transaction, true, fx),
             (None | Some(Phase::Waiting), Outcome::Commit) => {
                 fx.note(Note::KnowsNothing(transaction.id))
+            }
+            _ if self.bank.has_ended(transaction.id, outcome) => {
+                fx.explain(Note::IgnoresRepeated(transaction.id, outcome));
             }
             (Some(_), _) => {}
         }
@@ -314,6 +318,7 @@ impl Participant {
         };
         let outcome = own_outcome(Some(phase));
         fx.note(Note::Decides(id, outcome));
+        fx.explain(Note::Terminates(id, outcome));
         self.end_for_all(config, me, transaction, outcome, fx);
     }
 
@@ -443,5 +448,8 @@ fn voted(transaction: Transaction, given: Option<Vote>, fx: &mut Effects<ThreePh
 }
 
 fn vote(transaction: Transaction, vote: Vote, fx: &mut Effects<ThreePhase>) {
+    if vote == Vote::Yes {
+        fx.explain(Note::VotesYes(transaction.id));
+    }
     fx.send(NodeId(transaction.id.coordinator), Message::Vote(transaction, vote));
 }

@@ -219,6 +219,9 @@ impl Coordinator {
         let outcome = votes.outcome(transaction.members(), has_timed_out, config.all_must_vote_yes);
         let Some(outcome) = outcome else { return };
         fx.cancel_timer(Timer::Votes(id));
+        if config.all_must_vote_yes && !votes.no.is_empty() {
+            fx.explain(Note::Vetoed(id, votes.no));
+        }
 
         let tell = match (config.presume, outcome) {
             // `presume=abort` is a variant: a participant whose vote is missing learns of the abort
@@ -362,6 +365,7 @@ impl Coordinator {
         let Stage::Decided { outcome, waits_for, told } = &mut open.stage else { return };
 
         fx.note(Note::AcksMissing(id, *waits_for));
+        fx.explain(Note::SendsAgain(id, *outcome));
         for at in waits_for.iter() {
             fx.send(config.roles.participant(at), Message::Decision(open.transaction, *outcome));
         }

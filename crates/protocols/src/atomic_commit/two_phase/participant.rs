@@ -67,7 +67,7 @@ impl Participant {
         if self.bank.phase(transaction.id).is_none() {
             let given = self.bank.take_up(config, config.roles.index(me), transaction, fx);
             send_vote_and_await_decision(transaction, given, fx);
-        } else if let Some(given) = self.bank.vote_again(transaction.id) {
+        } else if let Some(given) = self.bank.vote_again(transaction.id, fx) {
             send_vote(transaction, given, fx);
         }
     }
@@ -89,7 +89,10 @@ impl Participant {
 
         match (self.bank.phase(id), outcome) {
             (Some(Phase::Prepared | Phase::Precommitted), _) => {
-                self.apply_decision(config, me, id, outcome, fx)
+                if self.bank.parts.get(&id).is_some_and(|part| part.asked > 0) {
+                    fx.explain(Note::Hears(id, outcome));
+                }
+                self.apply_decision(config, me, id, outcome, fx);
             }
             (Some(Phase::Waiting), Outcome::Abort) => {
                 self.apply_decision(config, me, id, outcome, fx);
@@ -102,6 +105,11 @@ impl Participant {
             (None | Some(Phase::Waiting), _) => fx.note(Note::KnowsNothing(id)),
             // The transaction has already ended here. A repeated decision is still acknowledged,
             // because the first acknowledgement may have been lost.
+            _ if self.bank.has_ended(id, outcome) => {
+                let note =
+                    if acknowledges { Note::AcknowledgesAgain } else { Note::IgnoresRepeated };
+                fx.explain(note(id, outcome));
+            }
             (Some(Phase::ReadOnly | Phase::Committed | Phase::Aborted), _) => {}
         }
 
@@ -268,5 +276,8 @@ fn send_vote_and_await_decision(
 }
 
 fn send_vote(transaction: Transaction, vote: Vote, fx: &mut Effects<TwoPhase>) {
+    if vote == Vote::Yes {
+        fx.explain(Note::VotesYes(transaction.id));
+    }
     fx.send(NodeId(transaction.id.coordinator), Message::Vote(transaction, vote));
 }

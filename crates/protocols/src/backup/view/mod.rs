@@ -1,8 +1,7 @@
 //! Primary–backup replication on the page: where its nodes stand, how they look, and its texts.
 
 pub(crate) mod events;
-mod refusals;
-mod remarks;
+mod notes;
 mod roles;
 mod shown;
 pub mod text;
@@ -15,9 +14,9 @@ use splitbrain_presentation::lanes::{Clients, Holding};
 use splitbrain_presentation::message_kinds;
 use splitbrain_presentation::naming::Naming;
 use splitbrain_presentation::notation::StatePart;
+use splitbrain_presentation::note_text::{NoteContext, NoteText};
 use splitbrain_presentation::player::{ClusterInfo, Glyph, Hue, LocalizedText, MessageKind};
 use splitbrain_presentation::protocol_view::ProtocolView;
-use splitbrain_presentation::refusal::{NodeStep, Refusal};
 use splitbrain_presentation::remark::{Remark, Remarked};
 use splitbrain_presentation::replication_scheme::ReplicationScheme;
 use splitbrain_presentation::roles::{MessageClass, NodeRole, Quorum};
@@ -182,16 +181,13 @@ impl ProtocolView for PrimaryBackup {
         }
     }
 
-    fn note(&self, note: &Note, _: Naming) -> LocalizedText {
-        words::note(*note)
+    fn note(&self, note: &Note, context: &NoteContext<Self>) -> NoteText {
+        notes::text(self, *note, context.from)
     }
 
-    fn refusal_in(&self, step: &NodeStep<Self>) -> Option<Refusal> {
-        refusals::refusal(self, step)
-    }
-
-    fn remark(&self, on: Remarked<Self>, naming: Naming) -> Option<Remark> {
-        remarks::remark(self, on, naming)
+    /// The operations of clients say what its findings and responses would.
+    fn remark(&self, _: Remarked<Self>, _: Naming) -> Option<Remark> {
+        None
     }
 
     fn finding(&self, finding: &Finding, _: Naming) -> LocalizedText {

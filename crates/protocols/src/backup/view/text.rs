@@ -3,7 +3,7 @@
 use splitbrain_base::lang::{LocalizedText, StaticText};
 use splitbrain_presentation::replication_scheme::ReplicationScheme;
 
-use crate::backup::{Acknowledge, Finding, Note};
+use crate::backup::{Acknowledge, Finding};
 pub use crate::facts::backup::{PROPERTIES, STATE_LABELS};
 use crate::register_clients::view::value_word;
 use crate::register_clients::{key_name, view as clients};
@@ -28,29 +28,6 @@ pub const fn manner(acknowledge: Acknowledge) -> ReplicationScheme {
         ),
     };
     ReplicationScheme { name, order }
-}
-
-pub(crate) fn note(note: Note) -> LocalizedText {
-    let zh = match note {
-        Note::Suspects(server) => format!("怀疑 {server} 已失效"),
-        Note::Promotes(server) => format!("把 {server} 提升为主节点"),
-        Note::TakesOver { term } => format!("成为任期 {term} 的主节点"),
-        Note::StepsDown { term } => format!("得知任期 {term}，退位"),
-        Note::Refuses { term } => format!("拒绝旧任期 {term} 的日志"),
-        Note::Forgets { key, value } => {
-            format!("丢弃 {} = {}", key_name(key), value_word(value).zh)
-        }
-        Note::LeavesOut(server) => format!("把 {server} 移出同步副本集"),
-        Note::TakesIn(server) => format!("把 {server} 加入同步副本集"),
-        Note::IsNoPrimary => String::from("不是主节点"),
-        Note::LosesLease => String::from("租约到期"),
-        Note::HasNoLease => String::from("没有租约，不处理请求"),
-        Note::Finds { key, value } => format!("读到 {} = {}", key_name(key), value_word(value).zh),
-        Note::HasWritten { key, value } => {
-            format!("已写入 {} = {}", key_name(key), value_word(value).zh)
-        }
-    };
-    LocalizedText::new(note.to_string(), zh)
 }
 
 /// What the servers did wrong. Wrong answers have texts of their own.

@@ -1,7 +1,7 @@
 //! The disk array on the page: its nodes, messages, requests, costs and measures.
 
 pub(crate) mod events;
-mod refusals;
+mod notes;
 mod remarks;
 mod shown;
 mod stripe;
@@ -14,11 +14,11 @@ use splitbrain_presentation::history::{Completion, Edn, Operation, Outcome};
 use splitbrain_presentation::measures::Measure;
 use splitbrain_presentation::naming::Naming;
 use splitbrain_presentation::notation::StatePart;
+use splitbrain_presentation::note_text::{NoteContext, NoteText};
 use splitbrain_presentation::player::{
     ClusterInfo, ClusterNode, Glyph, Hue, LocalizedText, MessageKind,
 };
 use splitbrain_presentation::protocol_view::ProtocolView;
-use splitbrain_presentation::refusal::{NodeStep, Refusal};
 use splitbrain_presentation::remark::{Remark, Remarked};
 use splitbrain_presentation::request_form::{Entry, RequestField, RequestForm, Requester};
 use splitbrain_presentation::roles::{MessageClass, NodeRole, RoleStyle};
@@ -190,20 +190,16 @@ impl ProtocolView for Disks {
         })
     }
 
-    fn note(&self, note: &Note, _: Naming) -> LocalizedText {
-        remarks::note(*note)
+    fn note(&self, note: &Note, _: &NoteContext<Self>) -> NoteText {
+        notes::text(*note)
     }
 
     fn finding(&self, finding: &Finding, _: Naming) -> LocalizedText {
         remarks::finding(finding)
     }
 
-    fn refusal_in(&self, step: &NodeStep<Self>) -> Option<Refusal> {
-        refusals::refusal(step)
-    }
-
-    fn remark(&self, on: Remarked<Disks>, naming: Naming) -> Option<Remark> {
-        remarks::remark(self, on, naming)
+    fn remark(&self, on: Remarked<Self>, _: Naming) -> Option<Remark> {
+        remarks::remark(on)
     }
 
     fn why_unchecked(

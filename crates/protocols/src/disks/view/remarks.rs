@@ -1,27 +1,18 @@
-//! What the narration tells of the disk array, and its notes and findings in Chinese.
+//! What the narration tells of the disk array, and its findings in Chinese.
 
 use splitbrain_presentation::localized;
-use splitbrain_presentation::naming::Naming;
 use splitbrain_presentation::player::LocalizedText;
-use splitbrain_presentation::protocol_view::ProtocolView;
-use splitbrain_presentation::remark::RemarkKind::{Answer, Loss, Outcome, Step};
+use splitbrain_presentation::remark::RemarkKind::Answer;
 use splitbrain_presentation::remark::{Remark, Remarked};
 use splitbrain_sim::protocol::Goal;
 use splitbrain_sim::world_view::{WorldView, is_running};
 
 use crate::disks::controller::spaced;
-use crate::disks::{CONTROLLER, DiskSet, Disks, Failure, Finding, Note, Request, Response};
+use crate::disks::{CONTROLLER, Disks, Failure, Finding, Request, Response};
 
-pub fn remark(array: &Disks, on: Remarked<Disks>, naming: Naming) -> Option<Remark> {
-    Some(match on {
-        Remarked::Note(note @ (Note::CannotRebuild { .. } | Note::MarksStale(_))) => {
-            Loss.says(array.note(note, naming))
-        }
-        Remarked::Note(note @ Note::Reconstructs { .. }) => Step.says(array.note(note, naming)),
-        Remarked::Note(note) => Outcome.says(array.note(note, naming)),
-        Remarked::Finding(_) => return None,
-        Remarked::Response(response) => Answer.says(answer(response)),
-    })
+pub fn remark(on: Remarked<Disks>) -> Option<Remark> {
+    let Remarked::Response(response) = on else { return None };
+    Some(Answer.says(answer(response)))
 }
 
 fn answer(response: &Response) -> LocalizedText {
@@ -55,28 +46,6 @@ pub fn goal_text(world: &dyn WorldView<Disks>, goal: Goal) -> LocalizedText {
         }
         Goal::Impossible => localized!("the controller is not running", "控制器没有在运行"),
     }
-}
-
-fn listed(disks: DiskSet) -> LocalizedText {
-    let names: Vec<String> = disks.iter().map(|disk| disk.to_string()).collect();
-    LocalizedText::new(names.join(", "), names.join("、"))
-}
-
-pub(crate) fn note(note: Note) -> LocalizedText {
-    let zh = match note {
-        Note::Corrects { bit } => format!("纠正了校正子指向的第 {bit} 位"),
-        Note::DetectsError => String::from("检测到无法纠正的错误"),
-        Note::Reconstructs { block, from } => format!("用 {} 恢复出 {block}", listed(from).zh),
-        Note::Rebuilds { disk, from } => format!("用 {} 重建 {disk}", listed(from).zh),
-        Note::CannotRebuild { disk, readable, needed } => {
-            format!("无法重建 {disk}：需要 {needed} 个分片，只能读到 {readable} 个")
-        }
-        Note::Scrubs { repairs } => format!("巡检条带，重写 {}", listed(repairs).zh),
-        Note::Replays => String::from("重放日志中的写入"),
-        Note::Resyncs => String::from("发现有未完成的写入，重新同步条带"),
-        Note::MarksStale(disks) => format!("把错过写入的 {} 标记为过期", listed(disks).zh),
-    };
-    LocalizedText::new(note.to_string(), zh)
 }
 
 pub(crate) fn finding(finding: &Finding) -> LocalizedText {

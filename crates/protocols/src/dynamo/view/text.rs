@@ -5,7 +5,7 @@ use splitbrain_base::localized;
 use splitbrain_base::prose::joined;
 use splitbrain_presentation::request_form::{Entry, RequestField, RequestForm, Requester};
 
-use crate::dynamo::{Client, Copies, Data, ITEMS, Note, Request, ServerId, Siblings};
+use crate::dynamo::{Client, Copies, Data, ITEMS, Request, ServerId, Siblings};
 pub use crate::facts::dynamo::STATE_LABELS;
 use crate::register_clients::{key_name, view as clients};
 
@@ -55,7 +55,7 @@ pub fn contents(data: Data) -> LocalizedText {
     LocalizedText::new(data.to_string(), zh)
 }
 
-fn versions(siblings: &Siblings) -> LocalizedText {
+pub(super) fn versions(siblings: &Siblings) -> LocalizedText {
     LocalizedText::new(siblings.to_string(), siblings.text(|data| contents(data).zh))
 }
 
@@ -86,18 +86,4 @@ pub fn copies(copies: &Copies, me: ServerId) -> LocalizedText {
         }
     });
     joined(texts.collect(), StaticText::new(", ", "，"))
-}
-
-pub(crate) fn note(note: &Note) -> LocalizedText {
-    let zh = match note {
-        Note::Keeps(siblings) => format!("保存 {}", versions(siblings).zh),
-        Note::KeepsFor(home, siblings) => format!("替 {home} 暂存 {}", versions(siblings).zh),
-        Note::AsksSpare { spare, home } => format!("改用 {spare} 顶替 {home}"),
-        Note::Repairs(home) => format!("对 {home} 进行读修复"),
-        Note::HasHandedOff(home) => format!("完成向 {home} 的提示移交"),
-        Note::Merges(siblings) => format!("合并 {}", versions(siblings).zh),
-        Note::Finds(data) => format!("读到 {}", contents(*data).zh),
-        Note::HasWritten(data) => format!("已写入 {}", contents(*data).zh),
-    };
-    LocalizedText::new(note.to_string(), zh)
 }

@@ -1,6 +1,6 @@
 //! What the nodes' failure detectors conclude between them (rule 3).
 
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 
 use splitbrain_sim::protocol::NodeId;
 
@@ -8,13 +8,14 @@ use crate::hash_ring::HashRing;
 use crate::hash_ring::journal::{News, World};
 use crate::hash_ring::membership::{Delta, Status};
 use crate::hash_ring::sides::Reach;
+use crate::hash_ring::sides::side_of;
 
 /// The first time that a node is declared down on one side, in one of its incarnations.
-#[derive(Clone, Copy, PartialEq)]
+#[derive(Clone, PartialEq)]
 pub(in crate::hash_ring) struct Declaration {
     pub node: NodeId,
-    /// The node that declares it, if that is cut off from the largest side.
-    pub by_outsider: Option<NodeId>,
+    /// The members of the side that declares it. Empty if that is the largest side.
+    pub outsiders: Vec<NodeId>,
 }
 
 /// A node with one of its incarnations.
@@ -22,9 +23,10 @@ type Incarnation = (NodeId, u32);
 
 #[derive(Clone, Default)]
 pub(super) struct Detector {
-    /// Who has been declared down on the largest side, and who on another.
+    /// The nodes that have each incarnation as down, on any side.
+    accusers: BTreeMap<Incarnation, BTreeSet<NodeId>>,
+    /// Who has been declared down on the largest side, and who is suspected there.
     declared: BTreeSet<Incarnation>,
-    declared_outside: BTreeSet<Incarnation>,
     suspected: BTreeSet<NodeId>,
     /// The nodes whose suspicion has been withdrawn since the latest fault. On a lossy network that
     /// happens again and again, and is news only once.
@@ -40,6 +42,14 @@ impl Detector {
 
     pub fn forget_cleared(&mut self) {
         self.cleared.clear();
+    }
+
+    /// Another side has become the largest, with the view `pooled`. What the former side has
+    /// suspected is not withdrawn, and what the new one has declared is no news.
+    pub fn change_sides(&mut self, pooled: &Delta) {
+        let down = pooled.iter().filter(|(_, entry)| entry.status == Status::Down);
+        self.declared = down.map(|(node, entry)| (*node, entry.incarnation)).collect();
+        self.suspected.clear();
     }
 
     /// Notes the suspicions and declarations in the view of the node that has taken a step.
@@ -59,9 +69,7 @@ impl Detector {
                 match entry.status {
                     Status::Suspect if is_inside => drop(self.suspected.insert(*node)),
                     Status::Down => {
-                        let by_outsider = (!is_inside).then_some(id);
-                        let declaration = Declaration { node: *node, by_outsider };
-                        self.note_down(declaration, entry.incarnation, news);
+                        self.note_down(world, reach, id, (*node, entry.incarnation), news)
                     }
                     _ => {}
                 }
@@ -85,22 +93,31 @@ impl Detector {
         }
     }
 
-    /// Notes that a view has a node as down. That is a declaration unless gossip has brought it.
-    fn note_down(&mut self, declaration: Declaration, incarnation: u32, news: &mut News) {
-        let down = (declaration.node, incarnation);
-        if self.declared.contains(&down) || self.declared_outside.contains(&down) {
+    /// Notes that `accuser` has a node as down. That is a declaration unless gossip can have brought
+    /// it.
+    fn note_down(
+        &mut self,
+        world: World<'_>,
+        reach: &[Reach],
+        accuser: NodeId,
+        down: Incarnation,
+        news: &mut News,
+    ) {
+        let accusers = self.accusers.entry(down).or_default();
+        let is_new = accusers.insert(accuser);
+        if !is_new || accusers.iter().any(|it| *it != accuser && !world.is_cut((*it, accuser))) {
             return;
         }
 
-        if declaration.by_outsider.is_some() {
-            self.declared_outside.insert(down);
-        } else {
-            self.declared.insert(down);
-            self.suspected.insert(declaration.node);
-            self.cleared.remove(&declaration.node);
+        let node = down.0;
+        if !reach[accuser.index()].is_on_largest_side() {
+            news.declared.push(Declaration { node, outsiders: side_of(world, reach, accuser) });
+        } else if self.declared.insert(down) {
+            self.suspected.insert(node);
+            self.cleared.remove(&node);
             self.has_alarm = true;
+            news.declared.push(Declaration { node, outsiders: Vec::new() });
         }
-        news.declared.push(declaration);
     }
 
     /// Notes the nodes that the largest side removes after another side has declared them down.
@@ -110,7 +127,7 @@ impl Detector {
                 && ring.entry(old, *node).is_member()
                 && self.declared.insert((*node, entry.incarnation))
             {
-                news.declared.push(Declaration { node: *node, by_outsider: None });
+                news.declared.push(Declaration { node: *node, outsiders: Vec::new() });
             }
         }
     }

@@ -144,6 +144,11 @@ impl Journal {
         &self.entries
     }
 
+    /// Whether keys have yet to reach their replicas after the last event.
+    pub fn is_replicating(&self) -> bool {
+        self.recovery.is_incomplete()
+    }
+
     /// Returns the entries of the first `applied` events.
     pub fn until(&self, applied: u32) -> &[Rc<JournalEntry>] {
         &self.entries[..self.entries.partition_point(|entry| entry.applied <= applied)]
@@ -162,6 +167,10 @@ impl Journal {
         if world.connectivity_changed() || cause == Cause::Request {
             former_side = Some(self.regroup(ring, world, &mut cause));
         }
+        let is_other_side = former_side.as_ref().is_some_and(|former| !self.overlaps(former));
+        if is_other_side {
+            self.detector.change_sides(&self.pooled);
+        }
         let is_fault = matches!(cause, Cause::Failure | Cause::Repair);
         let has_learned = self.pool_views_of(ring, world, world.changed().map(NodeId));
         let mut news = News::default();
@@ -171,7 +180,6 @@ impl Journal {
         let is_writing = world.changed().any(|id| world.node(NodeId(id)).writing);
         let mut new = old.clone();
         if has_learned || former_side.is_some() || is_writing && self.detector.has_alarm() {
-            let is_other_side = former_side.is_some_and(|former| !self.overlaps(&former));
             new = self.next_ring(ring, world, &old, (cause, clock_us), is_other_side);
             self.detector.follow_ring(ring, &old.view, &new.view, &mut news);
         }

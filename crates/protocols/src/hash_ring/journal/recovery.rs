@@ -23,6 +23,10 @@ impl Recovery {
         self.incomplete_since.get_or_insert(entry);
     }
 
+    pub fn is_incomplete(&self) -> bool {
+        self.incomplete_since.is_some()
+    }
+
     /// Notes the nodes that a repair has made reachable, and returns whether there are any.
     pub fn expect_returns(&mut self, old: &[Reach], new: &[Reach]) -> bool {
         self.returning.retain(|id| new[id.index()] == Reach::Reachable);

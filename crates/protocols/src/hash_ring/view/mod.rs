@@ -6,8 +6,8 @@ pub mod comparison;
 pub(crate) mod events;
 mod lookup;
 mod measures;
+mod notes;
 pub mod picture;
-mod refusals;
 mod remarks;
 mod reports;
 pub mod requests;
@@ -24,16 +24,17 @@ use splitbrain_presentation::lanes::requests::{Reaction, RequestStep};
 use splitbrain_presentation::message_kinds;
 use splitbrain_presentation::naming::Naming;
 use splitbrain_presentation::notation::StatePart;
+use splitbrain_presentation::note_text::{NoteContext, NoteText};
 use splitbrain_presentation::player::{
     ClusterInfo, ClusterNode, Glyph, Hue, LocalizedText, MessageKind,
 };
 use splitbrain_presentation::protocol_view::ProtocolView;
-use splitbrain_presentation::refusal::{NodeStep, Refusal};
 use splitbrain_presentation::remark::{Remark, Remarked};
 use splitbrain_presentation::ring_data::{Bars, Comparing, KeyPath, RingPicture, dress};
 use splitbrain_presentation::ring_report::{Report, ToldRequest};
 use splitbrain_presentation::roles::{MessageClass, NodeRole};
 use splitbrain_presentation::run_verdict::{LOST_WRITE_ALLOWED, STALE_READ_ALLOWED};
+use splitbrain_presentation::shown::Observed;
 use splitbrain_presentation::shown::{Shown, ShownMessage, Slots};
 use splitbrain_presentation::unavailable_keys::UnavailableKeys;
 use splitbrain_presentation::views::{ClientView, MeasureView, RingView};
@@ -41,7 +42,6 @@ use splitbrain_sim::protocol::{Configured, Goal, NodeId, Property, Protocol, Sta
 use splitbrain_sim::request_text::RequestText;
 use splitbrain_sim::world_view::WorldView;
 
-use crate::hash_ring::messages::names;
 use crate::hash_ring::observer::{
     BALANCE, DISTINCT, DURABILITY, FRESHNESS, LOST_WRITE, MONOTONE, STALE_READ,
 };
@@ -205,37 +205,12 @@ impl ProtocolView for HashRing {
         unchecked::without_evidence(property, so_far, why)
     }
 
-    fn note(&self, note: &Note, _: Naming) -> LocalizedText {
-        let zh = match note {
-            Note::Joins => String::from("加入哈希环"),
-            Note::Leaves => String::from("离开哈希环"),
-            Note::Weighs(weight) => format!("权重改为 {weight}"),
-            Note::Moves { number, place } => {
-                format!("把第 {} 个虚拟节点移到 {place:08x}", number + 1)
-            }
-            Note::Sees(list) if list.is_empty() => String::from("改用另一份成员变更历史"),
-            Note::Sees(list) => format!("得知成员变更：{}", names(list)),
-            Note::Suspects(node) => format!("怀疑 {}", name(*node)),
-            Note::Declares(node) => format!("判定 {} 已宕机", name(*node)),
-            Note::Refutes => String::from("声明自己仍在运行"),
-            Note::Receives { from, keys: 0 } => format!("无需从 {} 拉取任何键", name(*from)),
-            Note::Releases { keys: 0 } => String::from("没有要删除的键"),
-            Note::Receives { from, keys } => format!("从 {} 收到 {keys} 个键", name(*from)),
-            Note::Releases { keys } => format!("删除 {keys} 个键"),
-            Note::Refers { key, to } => format!("把对 {key} 的请求转发给 {}", name(*to)),
-            Note::Waits { key } => format!("暂时无法处理对 {key} 的请求"),
-            Note::GivesUp { key } => format!("放弃对 {key} 的请求：没有副本响应"),
-        };
-        LocalizedText { en: note.to_string(), zh }
-    }
-
-    fn refusal_in(&self, step: &NodeStep<Self>) -> Option<Refusal> {
-        refusals::refusal(self, step)
+    fn note(&self, note: &Note, _: &NoteContext<Self>) -> NoteText {
+        notes::text(note)
     }
 
     fn remark(&self, on: Remarked<Self>, naming: Naming) -> Option<Remark> {
-        let plural = if let Remarked::Note(note) = on { remarks::plural(note) } else { None };
-        Some(Remark { plural, ..remarks::remark(self, on, naming)? })
+        remarks::remark(self, on, naming)
     }
 
     fn finding(&self, finding: &Finding, _: Naming) -> LocalizedText {
@@ -330,6 +305,17 @@ impl ProtocolView for HashRing {
         text.into()
     }
 
+    /// The first write that is lost, or else the first read that misses one.
+    fn outcome_text(&self, observed: &Observed<Self>) -> Option<LocalizedText> {
+        let is_loss =
+            |it: &&&Finding| matches!(it, Finding::Overwritten { .. } | Finding::WriteLost { .. });
+        let is_miss =
+            |it: &&&Finding| matches!(it, Finding::Older { .. } | Finding::Sibling { .. });
+        let harm =
+            observed.findings.iter().find(is_loss).or(observed.findings.iter().find(is_miss))?;
+        Some(self.finding(harm, observed.naming))
+    }
+
     fn measure_view(&self) -> &dyn MeasureView<Self> {
         self
     }
@@ -372,6 +358,10 @@ impl RingView for HashRing {
 
     fn reports(&self, seen: &Observer, event: u32) -> Vec<Report> {
         reports::reports(self, &seen.journal.0, event)
+    }
+
+    fn total_move(&self, seen: &Observer, applied: u32) -> Option<LocalizedText> {
+        reports::total_move(self, seen.journal.0.until(applied))
     }
 
     fn reported_evidence(

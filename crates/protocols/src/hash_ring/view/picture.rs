@@ -22,6 +22,7 @@ use splitbrain_sim::world_view::WorldView;
 use crate::hash_ring::arcs::ArcSet;
 use crate::hash_ring::change::moved_parts;
 use crate::hash_ring::journal::JournalEntry;
+use crate::hash_ring::journal::Membership;
 use crate::hash_ring::key_set::{KeySet, written_keys};
 use crate::hash_ring::membership::{Delta, Entry, Status, differing};
 use crate::hash_ring::pooled::{Pooled, pooled};
@@ -79,17 +80,28 @@ pub(super) fn sees_one_ring(ring: &HashRing, world: World<'_>) -> bool {
 
 /// Says how many keys have another owner in some running member's view than in the viewer's.
 pub fn two_owners(ring: &HashRing, world: World<'_>) -> Option<LocalizedText> {
-    let (one, state) = viewer(ring, world, None)?;
-    let other = *disagreeing(ring, world, &state.placing).first()?;
+    let one = &viewer(ring, world, None)?.1.placing;
+    let other = &world.node(*disagreeing(ring, world, one).first()?).state?.placing;
     let keys = KeySet::of(ring, world);
-    let flows = keys.flows(ring, &state.placing, &world.node(other).state?.placing);
+    let flows = keys.flows(ring, one, other);
     let count: u64 = flows.iter().map(|(.., keys)| keys).sum();
-    let (keys, one, other) = (keys.count(ring), name(one), name(other));
+
+    let side = |placing: &Placement| {
+        let sees_it = |id: &NodeId| {
+            let state = world.node(*id).state;
+            state
+                .is_some_and(|it| it.own(ring, *id).status != Status::Out && it.placing == *placing)
+        };
+        reports::as_seen_by(&Vec::from_iter((0..ring.count()).map(NodeId).filter(sees_it)))
+    };
+    let keys = keys.count(ring);
     let have = if count == 1 { "has" } else { "have" };
     (count > 0).then(|| {
         localized!(
-            "{count} of {keys} keys {have} two owners, one in {one}’s view and one in {other}’s",
-            "{one} 和 {other} 对 {count} 个键的归属不一致（共 {keys} 个）"
+            "{count} of {keys} keys {have} two owners, one {} and one {}",
+            "{keys} 个键中有 {count} 个有两个归属节点：{}是一个，{}是另一个",
+            side(one),
+            side(other)
         )
     })
 }
@@ -101,6 +113,8 @@ pub(super) struct DrawnMembership {
     pub placing: Placement,
     pub before: Option<Placement>,
     changed_us: u64,
+    /// Whether `before` is the first ring of a run with several changes.
+    is_total: bool,
     /// All keys now, and those that existed at the latest change.
     keys: KeySet,
     changed_keys: KeySet,
@@ -141,7 +155,16 @@ pub(super) fn shown(
     let before = before.filter(|before| **before != placing).cloned();
     let keys = KeySet::of(ring, world);
     let changed_keys = keys.clone();
-    Some(DrawnMembership { viewer, view, placing, before, changed_us, keys, changed_keys })
+    Some(DrawnMembership {
+        viewer,
+        view,
+        placing,
+        before,
+        changed_us,
+        is_total: false,
+        keys,
+        changed_keys,
+    })
 }
 
 /// The ring of the largest side. Its viewer is the first member there that sees it, if any does.
@@ -158,16 +181,27 @@ fn of_largest_side(
     let sees_it = |id: &NodeId| world.node(*id).state.is_some_and(|it| it.placing == placing);
     let viewer = side.find(sees_it).or(first).unwrap_or(other_viewer);
 
-    let change = entry.ring.change.as_ref();
+    let (change, first) = (entry.ring.change.as_ref(), first_ring_at_rest(world, entry));
     DrawnMembership {
         viewer,
         view: entry.ring.view.clone(),
         placing,
-        before: change.map(|change| change.before.placing(ring)),
+        before: first.or(change.map(|change| &*change.before)).map(|before| before.placing(ring)),
         changed_us: change.map_or(0, |change| change.clock_us),
+        is_total: first.is_some(),
         keys: KeySet::of(ring, world),
         changed_keys: change.map(|change| change.keys.clone()).unwrap_or_default(),
     }
+}
+
+/// The run's first ring, if the run has come to rest at `entry` after several changes. The picture
+/// then shows their sum, as the answer does.
+fn first_ring_at_rest<'a>(world: World<'a>, entry: &JournalEntry) -> Option<&'a Membership> {
+    let seen = &world.observer()?.0.journal.0;
+    let [first, .., last] = seen.entries() else { return None };
+    let (first, latest) = (&first.ring.now, &entry.ring.change.as_ref()?.before);
+    let is_at_rest = last.applied == entry.applied && !seen.is_replicating();
+    (is_at_rest && first != latest && *first != entry.ring.now).then_some(first)
 }
 
 pub fn ring(ring: &HashRing, world: World<'_>, wanted: Option<NodeId>) -> Option<RingPicture> {
@@ -203,7 +237,7 @@ fn add_moves(
 ) {
     let DrawnMembership { placing, before: Some(before), .. } = shown else { return };
     let mut change = Fingerprint::default();
-    change.add(&(before, placing, shown.changed_us));
+    change.add(&(placing, shown.changed_us));
     picture.change_id = Some(change.finish());
     let entries = world.observer().map(|(seen, applied)| seen.journal.0.until(applied));
     picture.moves_keys = reports::moves_keys(ring, entries.unwrap_or_default());
@@ -458,6 +492,9 @@ impl HashRing {
         let tenths = shown.changed_us / 100_000;
         let seconds = format!("{}.{} s", tenths / 10, tenths % 10);
         let changes = joined(changes, StaticText::new(", ", "，"));
+        if shown.is_total {
+            return localized!("{} since the start", "开始以来 {}", changes);
+        }
         localized!("{} at {seconds}", "{seconds} {}", changes)
     }
 }

@@ -3,19 +3,15 @@
 use splitbrain_presentation::localized;
 use splitbrain_presentation::naming::Naming;
 use splitbrain_presentation::protocol_view::ProtocolView;
-use splitbrain_presentation::remark::RemarkKind::{self, Loss, Outcome, Step};
+use splitbrain_presentation::remark::RemarkKind::{self, Loss};
 use splitbrain_presentation::remark::{Remark, Remarked};
 
-use crate::hash_ring::{Answer, Finding, HashRing, Note, name};
+use crate::hash_ring::{Answer, Finding, HashRing};
 
 pub fn remark(ring: &HashRing, on: Remarked<HashRing>, naming: Naming) -> Option<Remark> {
     Some(match on {
-        Remarked::Note(note @ Note::Suspects(_)) => Step.says(ring.note(note, naming)),
-        Remarked::Note(note @ Note::Refutes) => Outcome.says(ring.note(note, naming)),
-        Remarked::Note(note @ Note::Waits { .. }) => Step.says(ring.note(note, naming)),
-        // The reports tell declarations and moves, once for the whole cluster.
-        Remarked::Finding(Finding::Moves { .. } | Finding::Acknowledged { .. })
-        | Remarked::Note(_) => return None,
+        // The reports tell moves, once for the whole cluster.
+        Remarked::Finding(Finding::Moves { .. } | Finding::Acknowledged { .. }) => return None,
         Remarked::Finding(finding) => Loss.says(ring.finding(finding, naming)),
         // An answer is short enough for a chip of the timeline.
         Remarked::Response(answer) => RemarkKind::Answer.says(match answer {
@@ -37,12 +33,4 @@ pub fn remark(ring: &HashRing, on: Remarked<HashRing>, naming: Naming) -> Option
             }
         }),
     })
-}
-
-/// The remark on a note for several nodes.
-pub fn plural(note: &Note) -> Option<String> {
-    match *note {
-        Note::Suspects(node) => Some(format!("suspect {}", name(node))),
-        _ => None,
-    }
 }

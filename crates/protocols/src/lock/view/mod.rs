@@ -1,8 +1,7 @@
 //! Distributed locks on the page: where their nodes stand, how they look, and their texts.
 
 pub(crate) mod events;
-mod refusals;
-mod remarks;
+mod notes;
 mod roles;
 mod shown;
 pub mod text;
@@ -15,11 +14,12 @@ use splitbrain_presentation::lanes::Holding;
 use splitbrain_presentation::message_kinds;
 use splitbrain_presentation::naming::Naming;
 use splitbrain_presentation::notation::StatePart;
+use splitbrain_presentation::note_text::{NoteContext, NoteText};
 use splitbrain_presentation::player::{
     ClusterInfo, ClusterNode, Glyph, Hue, LocalizedText, MessageKind,
 };
 use splitbrain_presentation::protocol_view::ProtocolView;
-use splitbrain_presentation::refusal::{NodeStep, Refusal};
+use splitbrain_presentation::remark::RemarkKind;
 use splitbrain_presentation::remark::{Remark, Remarked};
 use splitbrain_presentation::roles::{MessageClass, NodeRole, Quorum};
 use splitbrain_presentation::shown::{Observed, Shown, ShownMark, ShownMessage, Slots};
@@ -172,20 +172,20 @@ impl ProtocolView for DistributedLock {
         }
     }
 
-    fn note(&self, note: &Note, _: Naming) -> LocalizedText {
-        if self.kind == super::Kind::Redlock {
-            words::redlock_note(*note)
-        } else {
-            words::note(*note)
-        }
+    fn note(&self, note: &Note, context: &NoteContext<Self>) -> NoteText {
+        notes::text(self.kind, *note, context.from)
     }
 
-    fn refusal_in(&self, step: &NodeStep<Self>) -> Option<Refusal> {
-        refusals::refusal(self, step)
-    }
-
-    fn remark(&self, on: Remarked<Self>, naming: Naming) -> Option<Remark> {
-        remarks::remark(self, on, naming)
+    fn remark(&self, on: Remarked<Self>, _: Naming) -> Option<Remark> {
+        let Remarked::Response(answer) = on else { return None };
+        Some(RemarkKind::Answer.says(match answer {
+            Answer::Written(value) => {
+                localized!("learns that “{value}” is written", "得知 “{value}” 已写入")
+            }
+            Answer::Refused(value) => {
+                localized!("learns that “{value}” was rejected", "得知 “{value}” 被拒绝")
+            }
+        }))
     }
 
     fn finding(&self, finding: &Finding, _: Naming) -> LocalizedText {

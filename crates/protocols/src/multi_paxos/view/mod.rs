@@ -1,13 +1,13 @@
 //! Multi-Paxos on the page: where its nodes stand, how they look, and its texts.
 
 pub(crate) mod events;
-mod refusals;
-mod remarks;
+mod notes;
 mod roles;
 mod shown;
 mod text;
 
 use splitbrain_base::lang::{Lang, StaticText};
+use splitbrain_base::localized;
 use splitbrain_judge::session::Session;
 use splitbrain_presentation::checks::SoFar;
 use splitbrain_presentation::lanes::{Clients, Holding};
@@ -16,9 +16,10 @@ use splitbrain_presentation::logs::{LogEntry, LogMessage, Logs, Origin, ServerLo
 use splitbrain_presentation::message_kinds;
 use splitbrain_presentation::naming::Naming;
 use splitbrain_presentation::notation::StatePart;
+use splitbrain_presentation::note_text::{NoteContext, NoteText};
 use splitbrain_presentation::player::{ClusterInfo, Glyph, Hue, LocalizedText, MessageKind};
 use splitbrain_presentation::protocol_view::ProtocolView;
-use splitbrain_presentation::refusal::{NodeStep, Refusal};
+use splitbrain_presentation::remark::RemarkKind;
 use splitbrain_presentation::remark::{Remark, Remarked};
 use splitbrain_presentation::replication_scheme::ReplicationScheme;
 use splitbrain_presentation::roles::{MessageClass, NodeRole, Quorum, TermKind};
@@ -33,6 +34,7 @@ use crate::multi_paxos::view::text as words;
 use crate::multi_paxos::{
     Finding, Log, Message, MultiPaxos, Node, Note, Record, Role, Slot, State, Timer, Value,
 };
+use crate::replicated_log::LogEntry as _;
 use crate::replicated_log::view as shared;
 use crate::replicated_log::view::logs::{self, Row};
 use crate::view::measures::LeaderMeasures;
@@ -147,16 +149,16 @@ impl ProtocolView for MultiPaxos {
         Some(shared::holding(ballot.round, leads.then(text)))
     }
 
-    fn note(&self, note: &Note, _: Naming) -> LocalizedText {
-        words::note(*note)
+    fn note(&self, note: &Note, context: &NoteContext<Self>) -> NoteText {
+        notes::text(*note, context)
     }
 
-    fn refusal_in(&self, step: &NodeStep<Self>) -> Option<Refusal> {
-        refusals::refusal(step)
-    }
-
-    fn remark(&self, on: Remarked<Self>, naming: Naming) -> Option<Remark> {
-        remarks::remark(self, on, naming)
+    fn remark(&self, on: Remarked<Self>, _: Naming) -> Option<Remark> {
+        let Remarked::Finding(Finding::Chosen(values)) = on else { return None };
+        let (slot, command) = (values.length(), values.last()?.command());
+        let value = command.map_or(String::from("no-op"), |command| command.to_string());
+        let text = localized!("slot {slot} ({value}) is chosen", "槽位 {slot}（{value}）已选定");
+        Some(RemarkKind::Outcome.says(text))
     }
 
     fn finding(&self, finding: &Finding, _: Naming) -> LocalizedText {

@@ -22,6 +22,7 @@ use splitbrain_base::localized;
 use splitbrain_presentation::checks::{READS_BYZANTINE_STATE, SoFar, unless};
 use splitbrain_presentation::lanes::Holding;
 use splitbrain_presentation::naming::Naming;
+use splitbrain_presentation::note_text::{NoteContext, NoteText};
 use splitbrain_presentation::player::{
     ClusterInfo, ClusterNode, Glyph, Hue, LocalizedText, MessageKind, PropertyText,
 };
@@ -43,7 +44,6 @@ use splitbrain_sim::protocol::{Goal, NodeId, Property, Protocol};
 use splitbrain_sim::world_view::WorldView;
 
 use crate::own::history::observer::HAS_READ;
-use crate::own::values::{MESSAGE_BYTES_MAX, said};
 use crate::own::{Finding, Memory, Message, Note, OwnProtocol, SCRIPT_RUNS, State, goals};
 use crate::register_clients::{PROGRESS, view as clients};
 use crate::view::unchecked;
@@ -195,20 +195,8 @@ impl ProtocolView for OwnProtocol {
         unchecked::of_clients(property, so_far, seen.map(|seen| &seen.clients), own)
     }
 
-    fn note(&self, note: &Note, _: Naming) -> LocalizedText {
-        let zh = match note {
-            Note::Said(value) => {
-                let text = listed(std::slice::from_ref(said(value)), MESSAGE_BYTES_MAX);
-                let text = self.program.translated(text);
-                return match shown::mark(self, note) {
-                    Some(Err(why)) => localized!("{} ({})", "{}（{}）", text, why),
-                    _ => text,
-                };
-            }
-            Note::Ignores => String::from("忽略该消息"),
-            Note::Stops(error) => format!("脚本在此停止：{}", error.zh),
-        };
-        LocalizedText { en: note.to_string(), zh }
+    fn note(&self, note: &Note, _: &NoteContext<Self>) -> NoteText {
+        remarks::note(self, note)
     }
 
     fn remark(&self, on: Remarked<Self>, naming: Naming) -> Option<Remark> {

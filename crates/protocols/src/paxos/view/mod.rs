@@ -1,9 +1,7 @@
 //! Paxos on the page: where its nodes stand, how they look, and every word in both languages.
 
 pub(crate) mod events;
-mod reactions;
-mod refusals;
-mod remarks;
+mod notes;
 pub mod requests;
 mod roles;
 mod shown;
@@ -16,11 +14,12 @@ use splitbrain_presentation::history::{Edn, Operation};
 use splitbrain_presentation::message_kinds;
 use splitbrain_presentation::naming::Naming;
 use splitbrain_presentation::notation::StatePart;
+use splitbrain_presentation::note_text::{NoteContext, NoteText};
 use splitbrain_presentation::player::{
     ClusterInfo, ClusterNode, Glyph, Hue, LocalizedText, MessageKind,
 };
 use splitbrain_presentation::protocol_view::ProtocolView;
-use splitbrain_presentation::refusal::{NodeStep, Refusal};
+use splitbrain_presentation::remark::RemarkKind;
 use splitbrain_presentation::remark::{Remark, Remarked};
 use splitbrain_presentation::roles::{MessageClass, NodeRole, Quorum};
 use splitbrain_presentation::shown::{Observed, Shown, ShownMark, ShownMessage, Slots};
@@ -139,59 +138,35 @@ impl ProtocolView for Paxos {
         unchecked::without_evidence(property, so_far, why)
     }
 
-    fn note(&self, note: &Note, _: Naming) -> LocalizedText {
-        match note {
-            Note::Accepts(Proposal { value, .. }) => {
-                localized!("accepts “{value}”", "接受 “{value}”")
-            }
-            Note::Proposes(Proposal { value, .. }) => {
-                localized!("proposes its own value, “{value}”", "提议自己的值 “{value}”")
-            }
-            Note::Adopts(Proposal { value, .. }) => {
-                localized!("adopts the accepted value “{value}”", "沿用已接受的值 “{value}”")
-            }
-            Note::ProposesMore(Proposal { value, .. }) => localized!(
-                "also proposes “{value}” in the same ballot",
-                "用同一个编号又提议 “{value}”"
-            ),
-            Note::Learns(value) => localized!("learns “{value}”", "得知 “{value}”"),
-            Note::Promises(ballot) => {
-                localized!("promises ballot {ballot}", "承诺编号 {ballot}")
-            }
-            Note::Refuses { ballot, promised } => localized!(
-                "rejects ballot {ballot} because it promised {promised}",
-                "已承诺 {promised}，拒绝提案 {ballot}"
-            ),
-            Note::GivesUp { ballot, promised } => localized!(
-                "abandons ballot {ballot}, preempted by {promised}",
-                "被 {promised} 抢占，放弃提案 {ballot}"
-            ),
-            Note::TimesOut(ballot) => localized!(
-                "times out waiting for a quorum in ballot {ballot}",
-                "等待 Quorum 超时，放弃提案 {ballot}"
-            ),
-            Note::Leads => LocalizedText::new(note.to_string(), "接任主提议者"),
-            Note::Follows(node) => {
-                LocalizedText::new(note.to_string(), format!("跟随 P{}", node.0 + 1))
-            }
-        }
-    }
-
-    fn reaction_in(&self, step: &NodeStep<Self>) -> Option<Remark> {
-        reactions::reaction(step)
+    fn note(&self, note: &Note, context: &NoteContext<Self>) -> NoteText {
+        notes::text(self, note, context)
     }
 
     fn outcome_text(&self, observed: &Observed<Self>) -> Option<LocalizedText> {
-        remarks::chosen(&observed.findings)
-    }
-
-    fn refusal_in(&self, step: &NodeStep<Self>) -> Option<Refusal> {
-        refusals::refusal(self, step)
+        observed.findings.iter().find_map(|finding| {
+            let Finding::Chosen(Proposal { value, .. }) = finding else { return None };
+            Some(localized!("“{value}” is chosen", "“{value}” 被选定"))
+        })
     }
 
     fn remark(&self, on: Remarked<Self>, naming: Naming) -> Option<Remark> {
-        let plural = if let Remarked::Note(note) = on { remarks::plural(note) } else { None };
-        Some(Remark { plural, ..remarks::remark(self, on, naming)? })
+        Some(match on {
+            Remarked::Finding(Finding::Chosen(Proposal { ballot, value })) => Remark {
+                why: localized!(
+                    "A quorum of acceptors accepted it in ballot {ballot}",
+                    "达到法定人数的接受者以编号 {ballot} 接受了它"
+                ),
+                ..RemarkKind::Outcome.says(localized!("“{value}” is chosen", "“{value}” 被选定"))
+            },
+            Remarked::Finding(duel @ Finding::Duel(..)) => {
+                RemarkKind::Loss.says(self.finding(duel, naming))
+            }
+            Remarked::Finding(_) => return None,
+            Remarked::Response(value) => RemarkKind::Answer.says(localized!(
+                "tells its client that “{value}” is chosen",
+                "告知客户端 “{value}” 已被选定"
+            )),
+        })
     }
 
     fn finding(&self, finding: &Finding, _: Naming) -> LocalizedText {
@@ -225,6 +200,7 @@ impl ProtocolView for Paxos {
             Finding::LearnedTwo { who, first, second } => {
                 format!("{who} 先得知 “{first}”，后又得知 “{second}”")
             }
+            Finding::Duel(one, other) => format!("{one} 和 {other} 的提案不断互相抢占"),
         };
         LocalizedText { en: finding.to_string(), zh }
     }

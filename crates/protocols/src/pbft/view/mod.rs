@@ -2,8 +2,7 @@
 
 pub(crate) mod events;
 mod logs;
-mod refusals;
-mod remarks;
+mod notes;
 mod shown;
 mod text;
 
@@ -14,9 +13,10 @@ use splitbrain_presentation::lanes::{Clients, Holding};
 use splitbrain_presentation::measures::Measure;
 use splitbrain_presentation::naming::Naming;
 use splitbrain_presentation::notation::StatePart;
+use splitbrain_presentation::note_text::{NoteContext, NoteText};
 use splitbrain_presentation::player::{ClusterInfo, Glyph, Hue, LocalizedText, MessageKind};
 use splitbrain_presentation::protocol_view::ProtocolView;
-use splitbrain_presentation::refusal::{NodeStep, Refusal};
+use splitbrain_presentation::remark::RemarkKind;
 use splitbrain_presentation::remark::{Remark, Remarked};
 use splitbrain_presentation::replication_scheme::ReplicationScheme;
 use splitbrain_presentation::roles::{MessageClass, NodeRole, Quorum, RoleStyle, TermKind};
@@ -148,17 +148,26 @@ impl ProtocolView for Pbft {
         Some(shared::holding(view, replica.is_primary(self).then(leads)))
     }
 
-    fn note(&self, note: &Note, _: Naming) -> LocalizedText {
-        text::note(*note)
-    }
-
-    fn refusal_in(&self, step: &NodeStep<Self>) -> Option<Refusal> {
-        refusals::refusal(step)
+    fn note(&self, note: &Note, context: &NoteContext<Self>) -> NoteText {
+        notes::text(*note, context.from)
     }
 
     fn remark(&self, on: Remarked<Self>, naming: Naming) -> Option<Remark> {
-        let plural = if let Remarked::Note(note) = on { remarks::plural(note) } else { None };
-        Some(Remark { plural, ..remarks::remark(self, on, naming)? })
+        let Remarked::Finding(finding @ Finding::Committed(log)) = on else { return None };
+        if self.rules.waits_for_commits {
+            return Some(RemarkKind::Outcome.says(self.finding(finding, naming)));
+        }
+
+        // Without the commit phase, a replica executes what is only prepared.
+        let (sequence, digest) = (log.length(), log.last()?);
+        let text = localized!(
+            "entry {sequence} ({digest}) is executed",
+            "条目 {sequence}（{digest}）已执行"
+        );
+        Some(RemarkKind::Outcome.says(text).because(
+            "One replica is prepared for it, and does not wait until a quorum is",
+            "一个副本准备好之后就执行了它，没有等待法定人数个副本都准备好",
+        ))
     }
 
     fn finding(&self, finding: &Finding, _: Naming) -> LocalizedText {

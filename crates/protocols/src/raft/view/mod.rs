@@ -2,9 +2,7 @@
 
 pub(crate) mod events;
 mod logs;
-mod reactions;
-mod refusals;
-mod remarks;
+mod notes;
 mod requests;
 mod roles;
 mod shown;
@@ -19,9 +17,10 @@ use splitbrain_presentation::logs::{LogMessage, Logs, Origin};
 use splitbrain_presentation::message_kinds;
 use splitbrain_presentation::naming::Naming;
 use splitbrain_presentation::notation::StatePart;
+use splitbrain_presentation::note_text::{NoteContext, NoteText};
 use splitbrain_presentation::player::{ClusterInfo, Glyph, LocalizedText, MessageKind};
 use splitbrain_presentation::protocol_view::ProtocolView;
-use splitbrain_presentation::refusal::{NodeStep, Refusal};
+use splitbrain_presentation::remark::RemarkKind;
 use splitbrain_presentation::remark::{Remark, Remarked};
 use splitbrain_presentation::replication_scheme::ReplicationScheme;
 use splitbrain_presentation::roles::{MessageClass, NodeRole, Quorum, TermKind};
@@ -31,6 +30,7 @@ use splitbrain_sim::fingerprint;
 use splitbrain_sim::protocol::{Configured, Goal, NodeId, Property, StateRows};
 use splitbrain_sim::world_view::WorldView;
 
+use crate::raft::Content;
 use crate::raft::observer::{COMPLETENESS, HONEST};
 use crate::raft::view::text as words;
 use crate::raft::{
@@ -174,20 +174,15 @@ impl ProtocolView for Raft {
         Some(shared::holding(term, leads.then(text)))
     }
 
-    fn note(&self, note: &Note, _: Naming) -> LocalizedText {
-        words::note(*note)
-    }
-
-    fn refusal_in(&self, step: &NodeStep<Self>) -> Option<Refusal> {
-        refusals::refusal(self, step)
-    }
-
-    fn reaction_in(&self, step: &NodeStep<Self>) -> Option<Remark> {
-        reactions::reaction(step)
+    fn note(&self, note: &Note, context: &NoteContext<Self>) -> NoteText {
+        notes::text(self, *note, context)
     }
 
     fn remark(&self, on: Remarked<Self>, naming: Naming) -> Option<Remark> {
-        remarks::remark(self, on, naming)
+        let Remarked::Finding(finding @ Finding::Committed(entries)) = on else { return None };
+        // A no-op follows every election, and would replace the note about that.
+        let is_news = entries.last()?.content != Content::Noop;
+        is_news.then(|| RemarkKind::Outcome.says(self.finding(finding, naming)))
     }
 
     fn finding(&self, finding: &Finding, _: Naming) -> LocalizedText {

@@ -3,64 +3,8 @@
 use splitbrain_base::lang::LocalizedText;
 
 pub use crate::facts::raft::{PROPERTIES, STATE_LABELS};
-use crate::raft::{Entries, Finding, Members, Note, Position, Refusal, Servers};
+use crate::raft::{Entries, Finding, Position};
 use crate::register_clients::view as clients;
-use crate::replicated_log::view::{self as shared};
-use crate::view::phrases::Phrases;
-
-pub(crate) fn note(note: Note) -> LocalizedText {
-    let en = match note {
-        Note::Lacks(Position { index, term }) => format!("has no entry {index} from term {term}"),
-        _ => note.to_string(),
-    };
-    let zh = match note {
-        Note::MissesLeader(leader) => format!("未收到 {leader} 的心跳"),
-        Note::AsksFirst { term } => format!("为任期 {term} 发起预投票"),
-        Note::RunsFor { term } => format!("成为任期 {term} 的候选人"),
-        Note::VotesFor { candidate, term } => format!("在任期 {term} 投票给 {candidate}"),
-        Note::RefusesVote(Refusal::TermHasBegun(term)) => format!("拒绝投票：已在任期 {term}"),
-        Note::RefusesVote(Refusal::HasVoted(other)) => format!("拒绝投票：已经投给 {other}"),
-        Note::RefusesVote(Refusal::OlderLog) => String::from("拒绝投票：候选人的日志更旧"),
-        Note::HearsLeader(leader) => format!("仍认 {leader} 为领导者"),
-        Note::Leads { term } => format!("成为任期 {term} 的领导者"),
-        Note::StepsDown { term } => format!("发现任期 {term}，退位"),
-        Note::LosesMajority => String::from("未收到多数派的响应，退位"),
-        Note::Lacks(Position { index, term }) => {
-            format!("没有任期 {term} 的条目 {index}")
-        }
-        Note::RefusesTerm { term } => format!("拒绝过期的任期 {term}"),
-        Note::Removes(entry) => format!("丢弃条目 {entry}"),
-        Note::Commits { index } => format!("提交到索引 {index}"),
-        Note::Client(note) => shared::note(note).zh,
-        Note::Compacts(end) => format!("压缩到 {end} 为止的日志"),
-        Note::Installs(end) => format!("安装到 {end} 为止的快照"),
-        Note::HandsOver(to) => format!("开始向 {to} 转移领导权"),
-        Note::TakesNoWrites(to) => format!("正向 {to} 转移领导权，拒绝写入"),
-        Note::Changes(members) => {
-            let deciding = Members { learners: Servers::NONE, ..members };
-            let deciding = deciding.phrased(Phrases::chinese(STATE_LABELS));
-            match members.learners.is_empty() {
-                true => format!("追加配置 {deciding}"),
-                false => format!("追加配置 {deciding}，学习者为 {}", members.learners),
-            }
-        }
-        Note::Teaches(server) => format!("先让 {server} 追上日志，再给它投票权"),
-        Note::Leaves => String::from("已被移除，退位"),
-        Note::IsNoMember => String::from("按自己的日志没有投票权"),
-        Note::OnlyLearns => String::from("是学习者，不发起选举"),
-        Note::HasLease => String::from("凭租约在本地读取"),
-        Note::HasRestarted => String::from("刚刚重启，暂不投票"),
-        Note::KeepsLeading => String::from("放弃转移领导权"),
-        Note::FindsCorrupt(entry) => format!("发现条目 {entry} 已损坏"),
-        Note::TruncatesCorrupt(entry) => format!("从损坏的条目 {entry} 起截断日志"),
-        Note::Halts(entry) => format!("条目 {entry} 已损坏，停机"),
-        Note::Repairs { entry, from } => format!("用 {from} 的副本修复条目 {entry}"),
-        Note::DiscardsCorrupt(entry) => format!("断定损坏的条目 {entry} 未提交，将其丢弃"),
-        Note::IsRecovering => String::from("日志修复之前不处理请求"),
-        Note::RecoveryTimesOut => String::from("无法修复日志，退位"),
-    };
-    LocalizedText::new(en, zh)
-}
 
 /// For instance `2 (x=1)`.
 fn last_of(entries: &Entries) -> String {

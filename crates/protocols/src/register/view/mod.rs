@@ -1,8 +1,7 @@
 //! The quorum register on the page: where its nodes stand, how they look, and its texts.
 
 pub(crate) mod events;
-mod refusals;
-mod remarks;
+mod notes;
 mod roles;
 mod shown;
 pub mod text;
@@ -14,11 +13,11 @@ use splitbrain_presentation::lanes::{Clients, Holding};
 use splitbrain_presentation::message_kinds;
 use splitbrain_presentation::naming::Naming;
 use splitbrain_presentation::notation::StatePart;
+use splitbrain_presentation::note_text::{NoteContext, NoteText};
 use splitbrain_presentation::player::{
     ClusterInfo, ClusterNode, Glyph, Hue, LocalizedText, MessageKind,
 };
 use splitbrain_presentation::protocol_view::ProtocolView;
-use splitbrain_presentation::refusal::{NodeStep, Refusal};
 use splitbrain_presentation::remark::{Remark, Remarked};
 use splitbrain_presentation::replication_scheme::ReplicationScheme;
 use splitbrain_presentation::roles::{MessageClass, NodeRole, Quorum};
@@ -29,7 +28,7 @@ use splitbrain_sim::world_view::WorldView;
 
 use crate::register::view::text as words;
 use crate::register::{Content, Finding, Message, Note, QuorumRegister, Record, Retry, State};
-use crate::register_clients::view::{self as clients, value_word};
+use crate::register_clients::view::{self as clients};
 use crate::view::{state, unchecked};
 
 message_kinds! {
@@ -129,24 +128,13 @@ impl ProtocolView for QuorumRegister {
         is_replica.then(|| clients::held(copies.iter().map(|(key, copy)| (*key, copy.value))))?
     }
 
-    fn note(&self, note: &Note, _: Naming) -> LocalizedText {
-        let zh = match note {
-            Note::Keeps(value) => format!("保存 {}", value_word(*value).zh),
-            Note::KeepsNewer(value) => format!("保留版本更高的 {}", value_word(*value).zh),
-            Note::WritesBack(value) => format!("写回 {}", value_word(*value).zh),
-            Note::Reads(value) => format!("读到 {}", value_word(*value).zh),
-            Note::HasWritten(value) => format!("已写入 {}", value_word(*value).zh),
-        };
-        LocalizedText { en: note.to_string(), zh }
+    fn note(&self, note: &Note, context: &NoteContext<Self>) -> NoteText {
+        notes::text(*note, context.from)
     }
 
-    fn refusal_in(&self, step: &NodeStep<Self>) -> Option<Refusal> {
-        refusals::refusal(step)
-    }
-
-    fn remark(&self, on: Remarked<Self>, _: Naming) -> Option<Remark> {
-        let plural = if let Remarked::Note(note) = on { remarks::plural(note) } else { None };
-        Some(Remark { plural, ..remarks::remark(on)? })
+    /// The operations of clients say what its findings and responses would.
+    fn remark(&self, _: Remarked<Self>, _: Naming) -> Option<Remark> {
+        None
     }
 
     fn finding(&self, finding: &Finding, _: Naming) -> LocalizedText {

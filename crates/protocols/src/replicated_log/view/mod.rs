@@ -2,7 +2,7 @@
 //! share.
 
 pub mod logs;
-pub(crate) mod refusals;
+pub(crate) mod notes;
 pub(crate) mod shown;
 
 use splitbrain_base::lang::StaticText;
@@ -21,8 +21,8 @@ use splitbrain_sim::protocol::{Goal, NodeId, Protocol};
 pub use crate::facts::replicated_log::properties::{
     EXACTLY_ONCE as EXACTLY_ONCE_TEXT, STATE_MACHINES as STATE_MACHINES_TEXT,
 };
-use crate::register_clients::{key_name, view as clients};
-use crate::replicated_log::{ClientMessage, ClientNote, Command, LogEntry, Node, ReplicatedLog};
+use crate::register_clients::view as clients;
+use crate::replicated_log::{ClientMessage, Command, LogEntry, Node, ReplicatedLog};
 
 pub const SERVER: StaticText = StaticText::new("server", "服务器");
 
@@ -195,20 +195,6 @@ pub fn holding(term: u32, leads: Option<LocalizedText>) -> Holding {
     let is_belief = leads.is_some();
     let text = leads.unwrap_or_else(|| LocalizedText::same(term));
     Holding { is_belief, term: Some(term), ..Holding::of_value(text, None) }
-}
-
-pub(crate) fn note(note: ClientNote) -> LocalizedText {
-    let zh = match note {
-        ClientNote::KnowsCommand => String::from("跳过重复的命令"),
-        ClientNote::IsNoLeader => String::from("不是领导者"),
-        ClientNote::Finds { key, value } => {
-            format!("读到 {} = {}", key_name(key), clients::value_word(value).zh)
-        }
-        ClientNote::HasWritten { key, value } => {
-            format!("已写入 {} = {}", key_name(key), clients::value_word(value).zh)
-        }
-    };
-    LocalizedText::new(note.to_string(), zh)
 }
 
 pub fn goal_text(goal: Goal) -> LocalizedText {

@@ -2,7 +2,7 @@
 
 pub(crate) mod events;
 mod measures;
-mod refusals;
+mod notes;
 mod remarks;
 mod shown;
 mod text;
@@ -13,11 +13,11 @@ use splitbrain_presentation::membership::{Belief, Health};
 use splitbrain_presentation::message_kinds;
 use splitbrain_presentation::naming::Naming;
 use splitbrain_presentation::notation::StatePart;
+use splitbrain_presentation::note_text::{NoteContext, NoteText};
 use splitbrain_presentation::player::{
     ClusterInfo, ClusterNode, Glyph, Hue, LocalizedText, MessageKind,
 };
 use splitbrain_presentation::protocol_view::ProtocolView;
-use splitbrain_presentation::refusal::{NodeStep, Refusal};
 use splitbrain_presentation::remark::{Remark, Remarked};
 use splitbrain_presentation::request_form::{RequestForm, Requester};
 use splitbrain_presentation::roles::{MessageClass, NodeRole};
@@ -135,16 +135,12 @@ impl ProtocolView for Swim {
         Some(MEMBER)
     }
 
-    fn note(&self, note: &Note, _: Naming) -> LocalizedText {
-        text::note(*note)
+    fn note(&self, note: &Note, context: &NoteContext<Self>) -> NoteText {
+        notes::text(self, *note, context.from)
     }
 
     fn finding(&self, finding: &Finding, _: Naming) -> LocalizedText {
         text::finding(*finding)
-    }
-
-    fn refusal_in(&self, step: &NodeStep<Self>) -> Option<Refusal> {
-        refusals::refusal(self, step)
     }
 
     fn remark(&self, on: Remarked<Swim>, naming: Naming) -> Option<Remark> {

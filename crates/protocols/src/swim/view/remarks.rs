@@ -4,22 +4,15 @@ use splitbrain_presentation::localized;
 use splitbrain_presentation::naming::Naming;
 use splitbrain_presentation::player::LocalizedText;
 use splitbrain_presentation::protocol_view::ProtocolView;
-use splitbrain_presentation::remark::RemarkKind::{Answer, Outcome, Step, Timeout};
+use splitbrain_presentation::remark::RemarkKind::{Answer, Outcome, Timeout};
 use splitbrain_presentation::remark::{Remark, Remarked};
 use splitbrain_sim::protocol::{Goal, NodeId};
 use splitbrain_sim::world_view::{WorldView, is_running};
 
-use crate::swim::{Census, Finding, Members, Note, Spread, Status, Swim};
-
-/// In a larger cluster, the steps of single nodes are too many to tell.
-pub const STEPS_TOLD_NODES_MAX: u16 = 25;
+use crate::swim::{Census, Finding, Members, Spread, Status, Swim};
 
 pub fn remark(swim: &Swim, on: Remarked<Swim>, naming: Naming) -> Option<Remark> {
     Some(match on {
-        Remarked::Note(_) if swim.count > STEPS_TOLD_NODES_MAX => return None,
-        Remarked::Note(note @ Note::Refutes(_)) => Outcome.says(swim.note(note, naming)),
-        Remarked::Note(note @ Note::ProbesIndirectly(_)) => Step.says(swim.note(note, naming)),
-        Remarked::Note(_) => return None,
         Remarked::Finding(
             finding @ (Finding::FalseSuspicion { .. }
             | Finding::Crash { spread: Spread::OneSuspects, .. }),

@@ -3,7 +3,7 @@
 use splitbrain_base::lang::{LocalizedText, StaticText};
 
 pub use crate::facts::swim::STATE_LABELS;
-use crate::swim::{Finding, Name, Note, Spread, Status};
+use crate::swim::{Finding, Name, Spread, Status};
 
 pub const MEMBER: StaticText = StaticText::new("member", "成员");
 
@@ -13,19 +13,6 @@ pub fn status_word(status: Status) -> StaticText {
         Status::Suspect => StaticText::new("suspect", "可疑"),
         Status::Dead => StaticText::new("dead", "死亡"),
     }
-}
-
-pub(crate) fn note(note: Note) -> LocalizedText {
-    let zh = match note {
-        Note::ProbesIndirectly(target) => format!("间接探测 {}", Name(target)),
-        Note::ProbeFails(target) => format!("没有收到 {} 的确认", Name(target)),
-        Note::Suspects(member) => format!("怀疑 {}", Name(member)),
-        Note::Declares(member) => format!("宣告 {} 死亡", Name(member)),
-        Note::Hears(member, status) => format!("得知 {} {}", Name(member), status_word(status).zh),
-        Note::Refutes(incarnation) => format!("以化身号 {incarnation} 反驳"),
-        Note::Stretches(factor) => format!("把健康系数调为 ×{factor}"),
-    };
-    LocalizedText::new(note.to_string(), zh)
 }
 
 pub(crate) fn finding(finding: Finding) -> LocalizedText {

@@ -1,13 +1,13 @@
 //! Viewstamped Replication on the page: where its nodes stand, how they look, and its texts.
 
 pub(crate) mod events;
-mod refusals;
-mod remarks;
+mod notes;
 mod roles;
 mod shown;
 mod text;
 
 use splitbrain_base::lang::{Lang, StaticText};
+use splitbrain_base::localized;
 use splitbrain_judge::session::Session;
 use splitbrain_presentation::checks::SoFar;
 use splitbrain_presentation::lanes::{Clients, Holding};
@@ -15,9 +15,10 @@ use splitbrain_presentation::logs::{LogEntry, LogMessage, Logs, Origin, ServerLo
 use splitbrain_presentation::message_kinds;
 use splitbrain_presentation::naming::Naming;
 use splitbrain_presentation::notation::StatePart;
+use splitbrain_presentation::note_text::{NoteContext, NoteText};
 use splitbrain_presentation::player::{ClusterInfo, Glyph, Hue, LocalizedText, MessageKind};
 use splitbrain_presentation::protocol_view::ProtocolView;
-use splitbrain_presentation::refusal::{NodeStep, Refusal};
+use splitbrain_presentation::remark::RemarkKind;
 use splitbrain_presentation::remark::{Remark, Remarked};
 use splitbrain_presentation::replication_scheme::ReplicationScheme;
 use splitbrain_presentation::roles::{MessageClass, NodeRole, Quorum, TermKind};
@@ -162,16 +163,16 @@ impl ProtocolView for Viewstamped {
         Some(shared::holding(view, replica.is_primary(self).then(text)))
     }
 
-    fn note(&self, note: &Note, _: Naming) -> LocalizedText {
-        words::note(*note)
-    }
-
-    fn refusal_in(&self, step: &NodeStep<Self>) -> Option<Refusal> {
-        refusals::refusal(step)
+    fn note(&self, note: &Note, context: &NoteContext<Self>) -> NoteText {
+        notes::text(*note, context.from)
     }
 
     fn remark(&self, on: Remarked<Self>, _: Naming) -> Option<Remark> {
-        remarks::remark(on)
+        let Remarked::Finding(Finding::Committed(log)) = on else { return None };
+        let (op, command) = (log.length(), log.last()?);
+        let text =
+            localized!("operation {op} ({command}) is committed", "操作 {op}（{command}）已提交");
+        Some(RemarkKind::Outcome.says(text))
     }
 
     fn finding(&self, finding: &Finding, _: Naming) -> LocalizedText {

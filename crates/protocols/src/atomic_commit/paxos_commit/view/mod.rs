@@ -1,7 +1,6 @@
 //! Paxos Commit on the page: where its nodes stand, how they look, and what they say.
 
 pub(crate) mod events;
-mod refusals;
 mod roles;
 mod shown;
 pub mod text;
@@ -14,11 +13,11 @@ use splitbrain_presentation::lanes::requests::{Reaction, RequestStep};
 use splitbrain_presentation::message_kinds;
 use splitbrain_presentation::naming::Naming;
 use splitbrain_presentation::notation::StatePart;
+use splitbrain_presentation::note_text::{NoteContext, NoteText};
 use splitbrain_presentation::player::{
     ClusterInfo, ClusterNode, Glyph, Hue, LocalizedText, MessageKind,
 };
 use splitbrain_presentation::protocol_view::ProtocolView;
-use splitbrain_presentation::refusal::{NodeStep, Refusal};
 use splitbrain_presentation::remark::{Remark, Remarked};
 use splitbrain_presentation::roles::{MessageClass, NodeRole, Quorum};
 use splitbrain_presentation::shown::{Observed, Shown, ShownMark, ShownMessage, Slots};
@@ -29,7 +28,7 @@ use splitbrain_sim::world_view::WorldView;
 use crate::atomic_commit::paxos_commit::view::text as words;
 use crate::atomic_commit::paxos_commit::{Message, PaxosCommit, State, Timer, blocked};
 use crate::atomic_commit::shared::log::Log;
-use crate::atomic_commit::shared::view::reactions::Content;
+use crate::atomic_commit::shared::view::notes::{LOCKING, NOT_ALONE, Rules};
 use crate::atomic_commit::shared::view::{client_history as clients, requests, text as shared};
 use crate::atomic_commit::shared::{
     Answer, CommitProtocol, Finding, Note, Outcome, Vote, view as bank,
@@ -151,16 +150,14 @@ impl ProtocolView for PaxosCommit {
         bank::why_unchecked(property, so_far)
     }
 
-    fn note(&self, note: &Note, naming: Naming) -> LocalizedText {
-        shared::note(note, naming)
-    }
-
-    fn refusal_in(&self, step: &NodeStep<Self>) -> Option<Refusal> {
-        refusals::refusal(step, step.naming)
-    }
-
-    fn reaction_in(&self, step: &NodeStep<Self>) -> Option<Remark> {
-        bank::reactions::reaction(self, step, bank::Variant::PaxosCommit, content)
+    fn note(&self, note: &Note, context: &NoteContext<Self>) -> NoteText {
+        let rules = Rules {
+            locking: LOCKING,
+            doubt: Some(NOT_ALONE),
+            restart: Some(NOT_ALONE),
+            missing_votes: None,
+        };
+        bank::notes::text(note, &rules, context.naming, context.from)
     }
 
     fn outcome_text(&self, observed: &Observed<Self>) -> Option<LocalizedText> {
@@ -271,13 +268,5 @@ fn timer_name(timer: &Timer) -> String {
         Timer::Lock(id) => format!("等锁 {id}"),
         Timer::Doubt(id) => format!("等待决定 {id}"),
         Timer::Ballot(id) => format!("新提案编号 {id}"),
-    }
-}
-
-fn content(message: &Message) -> Content {
-    match *message {
-        Message::Vote(transaction, Vote::Yes) => Content::YesVote(transaction.id),
-        Message::Decision(transaction, outcome) => Content::Decision(transaction.id, outcome),
-        _ => Content::Other,
     }
 }

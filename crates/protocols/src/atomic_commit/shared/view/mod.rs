@@ -4,9 +4,8 @@
 pub mod client_history;
 pub(crate) mod events;
 pub(crate) mod labels;
+pub(crate) mod notes;
 pub(crate) mod outcomes;
-pub(crate) mod reactions;
-pub(crate) mod refusals;
 pub(crate) mod remarks;
 pub mod requests;
 pub(crate) mod roles;

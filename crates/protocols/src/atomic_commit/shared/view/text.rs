@@ -1,13 +1,14 @@
-//! The words that the commit protocols share, and Chinese for their notes and findings.
+//! The words that the commit protocols share, and Chinese for their findings.
 
 use splitbrain_base::lang::{Lang, LocalizedText, StaticText};
 use splitbrain_base::{localized, text};
 use splitbrain_presentation::naming::Naming;
 
+use crate::atomic_commit::shared::deadlock::Wait;
 use crate::atomic_commit::shared::sentence::Terms;
 use crate::atomic_commit::shared::transaction::{Id, Members, Operation, Transaction};
 use crate::atomic_commit::shared::view::labels;
-use crate::atomic_commit::shared::{Finding, Note, Outcome, Values};
+use crate::atomic_commit::shared::{Finding, Outcome, Values};
 pub use crate::facts::atomic_commit::caveats::TOLD_WITH_THE_ANSWER;
 pub use crate::facts::atomic_commit::{PROPERTIES, STATE_LABELS};
 
@@ -47,63 +48,8 @@ pub(crate) fn about(id: Id, naming: Naming, template: LocalizedText) -> Localize
     LocalizedText::new(terms.fill(&template.en, id), terms.fill(&template.zh, id))
 }
 
-pub fn note(note: &Note, naming: Naming) -> LocalizedText {
-    note_in(note, &terms(naming))
-}
-
-pub(super) fn note_in(note: &Note, terms: &Terms) -> LocalizedText {
-    let zh = terms.fill(&note_in_chinese(note, terms), note.transaction());
-    LocalizedText { en: note.in_english(terms), zh }
-}
-
-fn members_in_chinese(members: Members, terms: &Terms) -> String {
+pub(super) fn members_in_chinese(members: Members, terms: &Terms) -> String {
     if terms.listed.is_some() { labels::members(members).zh } else { members.to_string() }
-}
-
-fn note_in_chinese(note: &Note, terms: &Terms) -> String {
-    let (id, name) = (note.transaction(), labels::transaction);
-    let members = |members: &Members| members_in_chinese(*members, terms);
-    let verb = |outcome| verb(outcome).zh;
-    match note {
-        Note::Begins(begun) => format!("开始[ @|一个事务]：{}", accesses(begun, Lang::Zh)),
-        Note::Decides(_, outcome) => format!("决定{}[ @]", verb(outcome)),
-        Note::VotesMissing(_, of) => format!("等待 {} [对 @ ]的投票超时", members(of)),
-        Note::AcksMissing(_, of) => format!("等待 {} [对 @ ]的确认超时", members(of)),
-        Note::Forgets(_) => "忘掉[ @|该事务]".into(),
-        Note::Presumes(_, outcome) => format!("没有[ @ |该事务]的记录，推定{}", verb(outcome)),
-        Note::FoundDecided(_, outcome) => {
-            format!("在日志中找到[对 @ |自己]的决定：{}", verb(outcome))
-        }
-        Note::FoundUndecided(_) => "在日志中发现[ @ |事务]尚未决定".into(),
-        Note::WaitsFor { holder, .. } => format!("让 @ 等待 {} 持有的锁", name(*holder)),
-        Note::Prepares(_) => "[准备 @ |完成准备]并加锁".into(),
-        Note::OnlyReads(_) => "[对 @ ]投只读票".into(),
-        Note::LacksFunds { account, .. } => {
-            format!("[对 @ ]投反对票：{}余额不足", labels::account(*account).zh)
-        }
-        Note::WaitedTooLong(_) => "[对 @ ]投反对票：等锁超时".into(),
-        Note::Dies { holder, .. } => format!("对 @ 投反对票：较早的 {} 持有锁", name(*holder)),
-        Note::Ends(_, outcome) => format!("{}[ @|事务]", verb(outcome)),
-        Note::InDoubt(_) => "询问[ @ 的]结果".into(),
-        Note::FoundPrepared(_) => "在日志中发现[ @ |事务]已准备".into(),
-        Note::AbortsUnvoted(_) => "尚未投票，因此中止[ @|事务]".into(),
-        Note::DecidesAlone(_, outcome) => format!("单方面决定{}[ @]", verb(outcome)),
-        Note::Precommits(_) => "预提交[ @|事务]".into(),
-        Note::Retreats(_) => "[把 @ ]退回已准备状态".into(),
-        Note::Polls(_) => "等待[ @ ]超时，启动终止协议".into(),
-        Note::TakesOver(_) => "成为[ @ 的]后备协调者".into(),
-        Note::Learns(_, outcome) => format!("得知[ @ 的]结果：{}", verb(outcome)),
-        Note::NobodyDecided(_, outcome) => {
-            format!("发现没有节点[对 @ ]作出过决定，于是决定{}", verb(outcome))
-        }
-        Note::Leads(_, ballot) => format!("发起[ @ 的]提案 {}", ballot.number(id)),
-        Note::Accepts(_, ballot) => format!("接受[ @ 的]提案 {}", ballot.number(id)),
-        Note::Proposes(_, values) => format!("[为 @ ]提议：{}", votes(values).zh),
-        Note::GivesUp(_, ballot) => format!("放弃[ @ 的]提案 {}", ballot.number(id)),
-        Note::KnowsNothing(_) => "在日志中找不到[ @|该事务]".into(),
-        Note::PresumesForgotten(_, outcome) => format!("已忘掉[ @|该事务]，推定{}", verb(outcome)),
-        Note::QuorumMissing(_) => "等待多数派接受[ @ ]超时".into(),
-    }
 }
 
 pub(super) fn accesses(transaction: &Transaction, lang: Lang) -> String {
@@ -126,7 +72,7 @@ pub(super) fn accesses(transaction: &Transaction, lang: Lang) -> String {
 /// pictures, and no total that includes accounts which the pictures leave out.
 pub(crate) fn finding(finding: &Finding, naming: Naming) -> LocalizedText {
     let terms = if naming == Naming::ForPrograms { Terms::OF_TRACE } else { terms(naming) };
-    let (id, zh) = match finding {
+    let (id, template) = match finding {
         Finding::Ends { who, id, outcome } => (id, format!("{who} {}[ @|事务]", verb(outcome).zh)),
         Finding::Split { id, committed, aborted } => {
             (id, format!("{committed} 提交了[ @|事务]，{aborted} 却中止了它"))
@@ -149,6 +95,7 @@ pub(crate) fn finding(finding: &Finding, naming: Naming) -> LocalizedText {
         Finding::Dirty { who, id, writer } => {
             (id, format!("@ 在 {who} 上读到了 {} 未提交的写入", (terms.transaction)(*writer)))
         }
+        Finding::Deadlock(cycle) => return deadlock(cycle),
         Finding::AddsUpTo { total, expected } => {
             let difference = total.abs_diff(*expected);
             return match naming {
@@ -167,5 +114,16 @@ pub(crate) fn finding(finding: &Finding, naming: Naming) -> LocalizedText {
             };
         }
     };
-    LocalizedText::new(finding.in_english(&terms), terms.fill(&zh, *id))
+    LocalizedText::new(finding.in_english(&terms), terms.fill(&template, *id))
+}
+
+fn deadlock(cycle: &[Wait]) -> LocalizedText {
+    let waits = cycle.iter().map(|wait| {
+        let (id, holder) = (labels::transaction(wait.id), labels::transaction(wait.holder));
+        let at = wait.at + 1;
+        localized!("{id} waits for {holder} at R{at}", "{id} 在 R{at} 上等待 {holder}")
+    });
+    let waits = waits.reduce(|all, next| localized!("{}, and {}", "{}，{}", all, next));
+    let waits = waits.unwrap_or_default();
+    localized!("there is a deadlock, in which {}", "出现死锁：{}", waits)
 }

@@ -1,7 +1,6 @@
 //! Three-phase commit on the page: where its nodes stand, how they look, and what they say.
 
 pub(crate) mod events;
-mod refusals;
 mod roles;
 mod shown;
 pub mod text;
@@ -14,9 +13,10 @@ use splitbrain_presentation::lanes::requests::{Reaction, RequestStep};
 use splitbrain_presentation::message_kinds;
 use splitbrain_presentation::naming::Naming;
 use splitbrain_presentation::notation::StatePart;
+use splitbrain_presentation::note_text::{NoteContext, NoteText};
 use splitbrain_presentation::player::{ClusterInfo, Glyph, Hue, LocalizedText, MessageKind};
 use splitbrain_presentation::protocol_view::ProtocolView;
-use splitbrain_presentation::refusal::{NodeStep, Refusal};
+use splitbrain_presentation::refusal::Rule;
 use splitbrain_presentation::remark::{Remark, Remarked};
 use splitbrain_presentation::roles::{MessageClass, NodeRole};
 use splitbrain_presentation::shown::{Observed, Shown, ShownMark, ShownMessage, Slots};
@@ -25,7 +25,7 @@ use splitbrain_sim::protocol::{Configured, Goal, NodeId, Property, Protocol, Sta
 use splitbrain_sim::world_view::WorldView;
 
 use crate::atomic_commit::shared::log::Log;
-use crate::atomic_commit::shared::view::reactions::Content;
+use crate::atomic_commit::shared::view::notes::{LOCKING, Rules, UNANIMITY};
 use crate::atomic_commit::shared::view::{client_history as clients, requests, text as shared};
 use crate::atomic_commit::shared::{Answer, Finding, Note, Outcome, Vote, view as bank};
 use crate::atomic_commit::three_phase::{Message, State, ThreePhase, Timer, blocked};
@@ -143,16 +143,15 @@ impl ProtocolView for ThreePhase {
         bank::why_unchecked(property, so_far)
     }
 
-    fn note(&self, note: &Note, naming: Naming) -> LocalizedText {
-        shared::note(note, naming)
-    }
-
-    fn refusal_in(&self, step: &NodeStep<Self>) -> Option<Refusal> {
-        refusals::refusal(self, step, step.naming)
-    }
-
-    fn reaction_in(&self, step: &NodeStep<Self>) -> Option<Remark> {
-        bank::reactions::reaction(self, step, bank::Variant::ThreePhase, content)
+    fn note(&self, note: &Note, context: &NoteContext<Self>) -> NoteText {
+        let rules = Rules {
+            locking: LOCKING,
+            // Only a node that has restarted asks, and that may be the coordinator, which has no vote.
+            doubt: None,
+            restart: self.asks.then_some(Rule::switch("recover", "alone")),
+            missing_votes: self.all_must_vote_yes.then_some(UNANIMITY),
+        };
+        bank::notes::text(note, &rules, context.naming, context.from)
     }
 
     fn outcome_text(&self, observed: &Observed<Self>) -> Option<LocalizedText> {
@@ -239,13 +238,5 @@ fn timer_name(timer: &Timer) -> String {
         Timer::Acks(id) => format!("等待确认 {id}"),
         Timer::Silence(id) => format!("等待协调者 {id}"),
         Timer::Poll(id) => format!("询问 {id}"),
-    }
-}
-
-fn content(message: &Message) -> Content {
-    match *message {
-        Message::Vote(transaction, Vote::Yes) => Content::YesVote(transaction.id),
-        Message::Decision(transaction, outcome) => Content::Decision(transaction.id, outcome),
-        _ => Content::Other,
     }
 }

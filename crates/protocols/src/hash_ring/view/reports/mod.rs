@@ -14,7 +14,9 @@ use splitbrain_sim::protocol::NodeId;
 
 use crate::hash_ring::journal::{Cause, Declaration, Journal, JournalEntry};
 use crate::hash_ring::sides::Reach;
-pub use crate::hash_ring::view::reports::moves::{latest_move, latest_step, moves_keys};
+pub use crate::hash_ring::view::reports::moves::{
+    latest_move, latest_step, moves_keys, total_move,
+};
 use crate::hash_ring::{HashRing, name};
 
 /// The most keys or nodes that a sentence names.
@@ -37,7 +39,7 @@ pub fn reports(ring: &HashRing, journal: &Journal, event: u32) -> Vec<Report> {
     let (before, together) = (&entries[first - 1], &entries[first..]);
     let news = || together.iter().map(|entry| &entry.news);
 
-    let declared = Vec::from_iter(news().flat_map(|news| &news.declared).copied());
+    let declared = Vec::from_iter(news().flat_map(|news| &news.declared).cloned());
     let mut reports = declarations(&declared, now);
     reports.extend(moves::report(ring, before, now));
     reports.extend(service::reports(ring, before, now));
@@ -51,7 +53,8 @@ pub fn reports(ring: &HashRing, journal: &Journal, event: u32) -> Vec<Report> {
 
 /// Tells who is declared down: rightly, by mistake, and on the smaller sides of a partition.
 fn declarations(declared: &[Declaration], now: &JournalEntry) -> Vec<Report> {
-    let kind = |it: &Declaration| (it.by_outsider, now.reach[it.node.index()] == Reach::Reachable);
+    let kind =
+        |it: &Declaration| (it.outsiders.clone(), now.reach[it.node.index()] == Reach::Reachable);
     let mut declared = declared.to_vec();
     declared.sort_unstable_by_key(|it| (kind(it), it.node));
 
@@ -61,14 +64,11 @@ fn declarations(declared: &[Declaration], now: &JournalEntry) -> Vec<Report> {
         let (is, it) = if alike.len() == 1 { ("is", "it") } else { ("are", "they") };
         let fact = localized!("{} {is} declared down", "{} 被判定宕机", who);
         let text = match kind(&alike[0]) {
-            (Some(outsider), _) => {
-                let outsider = name(outsider);
-                localized!("on {outsider}’s side, {}", "在 {outsider} 一侧，{}", fact)
-            }
-            (None, true) => {
+            (outsiders, _) if !outsiders.is_empty() => on_side(&outsiders, fact.clone()),
+            (_, true) => {
                 localized!("{}, although {it} {is} running", "{}，但其实仍在运行", fact)
             }
-            (None, false) => fact.clone(),
+            (_, false) => on_largest_side(now, fact.clone()),
         };
         reports.push(Report::new(Subject::Declaration, Timeout, text).with_chip(fact));
     }
@@ -107,6 +107,23 @@ fn caught_up(nodes: &[NodeId], now: &JournalEntry) -> Option<Report> {
         localized!("{} {has} caught up", "{} 已补齐数据", who)
     };
     Some(Report::new(Subject::Recovery, Outcome, text))
+}
+
+/// Says which side a sentence is about, if there are several.
+fn on_largest_side(now: &JournalEntry, text: LocalizedText) -> LocalizedText {
+    let ids = (0..now.reach.len() as u16).map(NodeId);
+    let side = Vec::from_iter(ids.filter(|id| now.reach[id.index()].is_on_largest_side()));
+    if side.is_empty() || !now.reach.contains(&Reach::CutOff) { text } else { on_side(&side, text) }
+}
+
+fn on_side(side: &[NodeId], text: LocalizedText) -> LocalizedText {
+    localized!("{}, {}", "{}，{}", as_seen_by(side), text)
+}
+
+/// Names a side by its members, as the picture does.
+pub fn as_seen_by(side: &[NodeId]) -> LocalizedText {
+    let s = if side.len() == 1 { "s" } else { "" };
+    localized!("as {} see{s} it", "在 {} 看来", node_list(side))
 }
 
 fn node_list(nodes: &[NodeId]) -> LocalizedText {

@@ -17,6 +17,7 @@ use crate::hash_ring::journal::JournalEntry;
 use crate::hash_ring::membership::differing;
 use crate::hash_ring::sides::Reach;
 use crate::hash_ring::table::Placement;
+use crate::hash_ring::view::reports::on_largest_side;
 use crate::hash_ring::view::reports::service::reachable_arcs;
 use crate::hash_ring::view::reports::{NAMED_MAX, list, node_list, so_many_keys};
 use crate::hash_ring::{Algorithm, HashRing, name};
@@ -57,6 +58,35 @@ pub fn latest_move(ring: &HashRing, entries: &[Rc<JournalEntry>]) -> Option<Loca
     Some(Moves::at(ring, latest_step(entries)?)?.chip())
 }
 
+/// Says how many keys have another owner in the last of `entries` than in the first.
+pub fn total_move(ring: &HashRing, entries: &[Rc<JournalEntry>]) -> Option<LocalizedText> {
+    let (first, last, step) = (&entries.first()?.ring.now, entries.last()?, latest_step(entries)?);
+    let change = step.ring.change.as_ref();
+    if change.is_some_and(|change| change.before == *first) {
+        return Some(on_largest_side(last, Moves::at(ring, step)?.fact()));
+    }
+
+    let keys = change.map_or(&last.keys, |change| &change.keys);
+    let flows = keys.flows(ring, &first.placing(ring), &last.ring.now.placing(ring));
+    let count: u64 = flows.iter().map(|(.., keys)| keys).sum();
+    let text = match count {
+        0 if change.is_none() => localized!("no key moves", "没有键迁移"),
+        0 => localized!(
+            "in the end, every key has its first owner again",
+            "最终每个键都回到最初的归属节点"
+        ),
+        _ => {
+            let has = if count == 1 { "has" } else { "have" };
+            localized!(
+                "in the end, {} {has} another owner than at first",
+                "与最初相比，最终 {}更换了归属节点",
+                so_many_keys(count as u32, keys.count(ring))
+            )
+        }
+    };
+    Some(on_largest_side(last, text))
+}
+
 /// Whether the latest change in `entries` transfers just the keys that change their owner.
 pub fn moves_keys(ring: &HashRing, entries: &[Rc<JournalEntry>]) -> bool {
     let moves = || Moves::at(ring, latest_step(entries)?);
@@ -70,7 +100,8 @@ pub fn report(ring: &HashRing, before: &JournalEntry, now: &JournalEntry) -> Opt
     let (change, moves) = (now.ring.change.as_ref()?, Moves::at(ring, now)?);
     let Moves { count, copies, .. } = moves;
 
-    let mut report = Report::new(Subject::Move, Outcome, moves.fact()).with_chip(moves.chip());
+    let fact = on_largest_side(now, moves.fact());
+    let mut report = Report::new(Subject::Move, Outcome, fact).with_chip(moves.chip());
     if change.before != before.ring.now {
         let nodes = node_list(&differing(&change.before.members, &now.ring.now.members));
         report.add(localized!("that is the total for {}", "这是 {} 变化后的总数", nodes));

@@ -8,12 +8,13 @@ use splitbrain_presentation::remark::RemarkKind::{Loss, Outcome};
 use splitbrain_presentation::ring_report::{Report, Subject};
 use splitbrain_sim::protocol::NodeId;
 
+use crate::hash_ring::HashRing;
 use crate::hash_ring::arcs::ArcSet;
 use crate::hash_ring::journal::{Cause, JournalEntry};
 use crate::hash_ring::sides::Reach;
+use crate::hash_ring::view::reports::on_largest_side;
 use crate::hash_ring::view::reports::{list, node_list, so_many_keys};
 use crate::hash_ring::view::unavailable::lost_text;
-use crate::hash_ring::{HashRing, name};
 
 /// The positions that the clients of the largest side cannot use.
 #[derive(Default)]
@@ -260,17 +261,6 @@ pub fn replicated(ring: &HashRing, entries: &[Rc<JournalEntry>]) -> Option<Repor
         ));
     }
     Some(report)
-}
-
-/// Says which side a sentence is about, if there are several.
-fn on_largest_side(now: &JournalEntry, text: LocalizedText) -> LocalizedText {
-    match nodes_with(now, Reach::Reachable).first() {
-        Some(first) if now.reach.contains(&Reach::CutOff) => {
-            let who = name(*first);
-            localized!("on {who}’s side, {}", "在 {who} 一侧，{}", text)
-        }
-        _ => text,
-    }
 }
 
 fn nodes_with(now: &JournalEntry, reach: Reach) -> Vec<NodeId> {
