@@ -11,7 +11,7 @@ mod thorough {
     use splitbrain::sim::time::Time;
     use splitbrain_base::lang::Lang;
     use splitbrain_presentation::lanes::Clients;
-    use splitbrain_presentation::narration::answer::{Answer, Emphasis, Row};
+    use splitbrain_presentation::narration::answer::{Answer, Emphasis, Lead, Row};
     use splitbrain_presentation::narration::noticed::noticed_violation;
     use splitbrain_presentation::narration::requests::client_requests;
     use splitbrain_presentation::player::Player;
@@ -178,6 +178,13 @@ mod thorough {
                 wrong.extend(missing.map(|what| format!("{link} does not tell {what}")));
                 assert!(answer.rows.is_sorted_by_key(|row| row.begins), "{link}");
 
+                let Lead { result, fault, response, .. } = &answer.lead;
+                for sentence in [result, fault, response] {
+                    if sentence.zh.matches('。').count() > 1 {
+                        wrong.push(format!("{link} has several sentences in {}", sentence.en));
+                    }
+                }
+
                 let (lead, outcome) = (answer.lead.text().en, outcome(player));
                 let (other, first) =
                     outcomes.entry(lead.clone()).or_insert((outcome.clone(), link.clone()));
@@ -211,28 +218,34 @@ mod thorough {
     }
 
     #[test]
-    fn a_reason_is_marked_in_the_rows_and_gone_from_a_rerun_without_the_faults() {
+    fn a_response_is_marked_in_the_rows_and_a_cause_is_proven_by_a_rerun() {
         let mut reasons = 0;
         for (link, busy_ms) in PLAIN_RUNS {
-            let plain = told(&runs::open(link)).answer.unwrap();
             for seed in 100..108 {
                 let scenario = with_faults(link, busy_ms, seed);
                 let (answer, link) = (told(&scenario).answer.unwrap(), runs::link_of(&scenario));
-                if answer.lead.reason.is_empty() || answer.lead.reason == plain.lead.reason {
-                    continue;
-                }
-                reasons += 1;
-
-                if answer.violation.is_none() {
-                    let sources = sources(&answer);
-                    assert!(!sources.is_empty(), "{link}: {}", answer.lead.reason.en);
-                    assert_ne!(sources, self::sources(&plain), "{link}");
-                    continue;
-                }
-                // Without the steps that a violation is blamed on, it does not happen.
                 let is_blamed =
                     |row: &&Row| row.steps.iter().any(|it| it.emphasis == Emphasis::Reason);
-                let blamed = answer.rows.iter().rfind(is_blamed).expect(&link);
+                let blamed = answer.rows.iter().rfind(is_blamed);
+                assert_eq!(
+                    answer.lead.fault.en.starts_with("This happens because"),
+                    blamed.is_some(),
+                    "{link}"
+                );
+
+                // The response is a sentence of the rows, which mark it.
+                for source in sources(&answer) {
+                    reasons += 1;
+                    let (_, deed) = source.split_once(' ').unwrap();
+                    let response = &answer.lead.response.en;
+                    assert!(
+                        deed.split(' ').all(|word| response.contains(word)),
+                        "{link}: {response}"
+                    );
+                }
+
+                // Without the steps that a violation is blamed on, it does not happen.
+                let Some(blamed) = blamed else { continue };
                 let mut without = scenario.clone();
                 without
                     .faults

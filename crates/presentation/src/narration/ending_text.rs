@@ -12,58 +12,72 @@ use crate::narration::words::{name, names, paragraph, property_name, sentence, s
 use crate::player::Player;
 
 pub(super) fn in_words(player: &dyn Player, outcome: &Outcome) -> LocalizedText {
-    let cluster = player.cluster();
-    sentence(&match outcome {
-        Outcome::Authored(point) => return (*point).into(),
+    match outcome {
+        Outcome::Authored(point) => (*point).into(),
         Outcome::Violated { property, evidence } => {
-            return paragraph(&[violated(cluster, *property), evidence.clone()]);
+            paragraph(&[violated(player.cluster(), *property), evidence.clone()])
+        }
+        _ => sentence(&clause(player, outcome)),
+    }
+}
+
+/// The outcome without a capital or a full stop, so that it can be part of a sentence.
+pub(super) fn clause(player: &dyn Player, outcome: &Outcome) -> LocalizedText {
+    let cluster = player.cluster();
+    match outcome {
+        Outcome::Authored(point) => (*point).into(),
+        Outcome::Violated { property, evidence } if evidence.is_empty() => {
+            violated(cluster, *property)
+        }
+        Outcome::Violated { property, evidence } => {
+            localized!("{}, so {}", "{}，因此{}", evidence, violated(cluster, *property))
         }
         Outcome::Blocked { nodes, awaited } => blocked(player, nodes, awaited.as_ref()),
         Outcome::Waiting { requests, obstacle } => waiting(player, requests, *obstacle),
         Outcome::Paused(nodes) => {
             let is = if nodes.len() == 1 { "is" } else { "are" };
             localized!(
-                "A request is still waiting, because {} {is} paused",
+                "a request is still waiting, because {} {is} paused",
                 "有请求仍在等待，因为 {} 已暂停",
                 names(cluster, nodes)
             )
         }
         Outcome::Unanswered(nodes) => localized!(
-            "A client is still waiting for an answer from {}",
+            "a client is still waiting for an answer from {}",
             "有客户端仍在等待 {} 的响应",
             names(cluster, nodes)
         ),
         Outcome::Livelock => localized!(
-            "This is a livelock: the goal keeps being reached and lost again",
+            "this is a livelock: the goal keeps being reached and lost again",
             "这是活锁：目标反复达成又失去"
         ),
         Outcome::GoalMissed(text) | Outcome::Described(text) => text.clone(),
         Outcome::Unavailable(obstacle) => unavailable(player, *obstacle),
         Outcome::CutShort { at, requests, goal } => {
             let (at, pending) = (rounded(*at), pending(player, requests, goal.as_ref()));
-            localized!("The run stops at {at} ms, {}", "运行在 {at} ms 停止，此时{}", pending)
+            localized!("the run stops at {at} ms, {}", "运行在 {at} ms 停止，此时{}", pending)
         }
         Outcome::MemoryLimit => {
-            localized!("The run stops at its memory limit", "运行因达到内存上限而停止")
+            localized!("the run stops at its memory limit", "运行因达到内存上限而停止")
         }
         Outcome::LengthLimit(at) => {
             let at = rounded(*at);
             localized!(
-                "The run is still active at its length limit, {at} ms",
+                "the run is still active at its length limit, {at} ms",
                 "运行在 {at} ms 达到长度上限，此时仍在活动"
             )
         }
         Outcome::Harmless(rule) => localized!(
-            "With “{}” changed, this run violates no invariant",
+            "with “{}” changed, this run violates no invariant",
             "修改“{}”之后，这次运行没有违反不变式",
             rule
         ),
         Outcome::Served { leader, is_all_answered } => served(player, *leader, *is_all_answered),
         Outcome::Reached(goal) => {
-            localized!("The goal {} is reached", "目标{}已达成", property_name(cluster, *goal))
+            localized!("the goal {} is reached", "目标{}已达成", property_name(cluster, *goal))
         }
-        Outcome::Settled => localized!("The cluster has settled", "集群已稳定"),
-    })
+        Outcome::Settled => localized!("the cluster has settled", "集群已稳定"),
+    }
 }
 
 fn blocked(
@@ -112,21 +126,21 @@ fn unavailable(player: &dyn Player, obstacle: Obstacle) -> LocalizedText {
     };
     let why = match obstacle {
         Obstacle::NoQuorum { is_majority, up: Some((running, voters)) } => localized!(
-            "With {running} of {voters} up and thus no {}",
+            "with {running} of {voters} up and thus no {}",
             "{voters} 个节点中只有 {running} 个在运行，达不到{}",
             quorum(is_majority)
         ),
         Obstacle::NoQuorum { is_majority, up: None } => {
-            localized!("With no {} connected", "相互连通的节点达不到{}", quorum(is_majority))
+            localized!("with no {} connected", "相互连通的节点达不到{}", quorum(is_majority))
         }
-        Obstacle::NoServer => localized!("Without a server", "没有服务器"),
-        Obstacle::NoLeader => localized!("Without a leader", "没有领导者"),
+        Obstacle::NoServer => localized!("without a server", "没有服务器"),
+        Obstacle::NoLeader => localized!("without a leader", "没有领导者"),
         Obstacle::NoLease(node) => {
             let who = name(player.cluster(), node);
-            localized!("With {who}’s lease expired", "{who} 的租约已到期")
+            localized!("with {who}’s lease expired", "{who} 的租约已到期")
         }
         Obstacle::Churn => {
-            return localized!("Leaders keep replacing each other", "领导者不断更换");
+            return localized!("leaders keep replacing each other", "领导者不断更换");
         }
     };
     if matches!(obstacle, Obstacle::NoQuorum { .. }) && has_lost_last_leader(player) {

@@ -95,7 +95,7 @@ pub(super) fn violated(cluster: &ClusterInfo, property: usize) -> LocalizedText 
 /// A sentence as part of another one: without its capital, unless it begins with a name.
 pub(super) fn as_clause(text: &LocalizedText) -> LocalizedText {
     let en = match text.en.split_once(' ') {
-        Some((word @ ("The" | "All" | "On"), rest)) => {
+        Some((word @ ("The" | "There" | "All" | "On" | "As"), rest)) => {
             format!("{} {rest}", word.to_ascii_lowercase())
         }
         _ => text.en.clone(),

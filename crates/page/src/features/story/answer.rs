@@ -167,9 +167,9 @@ pub fn quotation(model: &Model) -> Option<String> {
         Some(summary) => format!("> {}", escaped(&run.named(summary, lang))),
         None => {
             let lead = &answer?.lead;
-            let [result, reason, rest] =
-                [&lead.result, &lead.reason, &lead.rest].map(|it| escaped(&run.named(it, lang)));
-            let parts = [format!("> **{result}**"), reason, rest];
+            let [result, fault, response] =
+                [&lead.result, &lead.fault, &lead.response].map(|it| escaped(&run.named(it, lang)));
+            let parts = [format!("> **{result}**"), fault, response];
             Vec::from_iter(parts.into_iter().filter(|part| !part.is_empty())).join(" ")
         }
     }];

@@ -106,8 +106,8 @@ fn words_of_lead(
             }
         } else {
             <p class="result"><strong>{ words(&lead.result) }</strong>{ gap }</p>
-            if !lead.reason.is_empty() || !lead.rest.is_empty() {
-                <p>{ words(&lead.reason) }{ gap }{ context.named(&lead.rest) }</p>
+            if !lead.fault.is_empty() || !lead.response.is_empty() {
+                <p>{ words(&lead.fault) }{ gap }{ words(&lead.response) }</p>
             }
         }
     }

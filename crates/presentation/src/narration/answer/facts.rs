@@ -11,6 +11,7 @@ use crate::narration::answer::deciding::follows_answer;
 use crate::narration::answer::fate::{self, RequestFate, fate};
 use crate::narration::answer::steps::is_workload;
 use crate::narration::answer::takeovers::add_inherited_writes;
+use crate::narration::answer::takeovers::add_stale_leader;
 use crate::narration::counts::{Absence, Standing, Tally};
 use crate::narration::highlights::clients::completion;
 use crate::narration::highlights::counts::tallies;
@@ -28,6 +29,10 @@ pub(super) enum Kind {
     Violation,
     /// The answer to a request, or that a crash leaves it without one.
     Answer,
+    /// What a transaction reads.
+    Read,
+    /// Nodes get in each other's way, in a deadlock or a livelock.
+    Impasse,
     Outcome,
     Leader,
     Loss,
@@ -71,8 +76,6 @@ pub(super) struct Fact {
     pub asides: Vec<LocalizedText>,
     /// The subject of the hash ring's report that it tells, if it tells one.
     pub report: Option<Subject>,
-    /// Whether it is that servers have every committed entry again.
-    pub is_catching_up: bool,
 }
 
 impl Fact {
@@ -87,7 +90,6 @@ impl Fact {
             details,
             asides,
             report: None,
-            is_catching_up: false,
         }
     }
 
@@ -157,13 +159,14 @@ pub(super) fn facts(player: &dyn Player, highlights: &Highlights) -> Vec<Fact> {
     let (receipts, others): (Vec<&Highlight>, Vec<&Highlight>) =
         highlights.reactions().iter().partition(|it| {
             let event = player.outline(it.at.event);
-            it.topic == Topic::Reaction && event.is_some_and(|it| it.kind == EventCategory::Deliver)
+            matches!(it.topic, Topic::Reaction(RemarkKind::Outcome | RemarkKind::Timeout))
+                && event.is_some_and(|it| it.kind == EventCategory::Deliver)
         });
     for highlight in receipts.into_iter().chain(highlights.all()).chain(others) {
         let is_in_ledger = highlight.topic == Topic::Remark(RemarkKind::Answer)
             && answered.binary_search(&highlight.at.event).is_ok();
-        if !is_in_ledger {
-            facts.extend(of_highlight(player, highlight));
+        if !is_in_ledger && let Some(fact) = of_highlight(player, highlight) {
+            facts.extend(in_order(player, fact, highlight, highlights.reactions()));
         }
     }
 
@@ -175,6 +178,7 @@ pub(super) fn facts(player: &dyn Player, highlights: &Highlights) -> Vec<Fact> {
 
     sort_by_number(&mut facts, |fact| fact.at.event.into());
     add_inherited_writes(player, &mut facts);
+    add_stale_leader(player, &mut facts);
     facts
 }
 
@@ -193,19 +197,42 @@ fn of_highlight(player: &dyn Player, highlight: &Highlight) -> Option<Fact> {
     };
 
     fact.report = highlight.report;
-    fact.is_catching_up = highlight.topic == Topic::CaughtUp;
 
     // The explanation of a step states a rule, which is no news of this run.
     if !highlight.detail.is_empty() {
         match highlight.topic {
             Topic::Remark(RemarkKind::Campaign) => {}
-            Topic::Remark(RemarkKind::Loss | RemarkKind::Outcome) => {
+            Topic::Remark(RemarkKind::Loss | RemarkKind::Outcome | RemarkKind::Proposal) => {
                 fact.details.push(highlight.detail.clone());
             }
             _ => fact.asides.push(highlight.detail.clone()),
         }
     }
     Some(fact)
+}
+
+/// Splits the fact of several nodes if the first of them reacts to something before the last acts,
+/// because that reaction may rest on its own deed.
+fn in_order(
+    player: &dyn Player,
+    fact: Fact,
+    highlight: &Highlight,
+    reactions: &[Highlight],
+) -> Vec<Fact> {
+    let since = highlight.first_event();
+    let later = &reactions[reactions.partition_point(|it| it.at.event <= since)..];
+    let mut between = later.iter().take_while(|it| it.at < fact.at);
+    if fact.nodes.len() < 2 || !between.any(|it| it.node == highlight.node) {
+        return vec![fact];
+    }
+
+    let mut first = highlight.actors();
+    let others = first.split_off(1);
+    let time = player.outline(since).map_or(fact.at.time, |event| event.time);
+    vec![
+        Fact::of_nodes(player, At { event: since, time }, fact.kind, first, fact.deed.clone()),
+        Fact::of_nodes(player, fact.at, fact.kind, others, fact.deed),
+    ]
 }
 
 fn kind_of(player: &dyn Player, highlight: &Highlight) -> Option<Kind> {
@@ -220,8 +247,10 @@ fn kind_of(player: &dyn Player, highlight: &Highlight) -> Option<Kind> {
         Topic::Refusal(refusal) if refusal.is_wait => Kind::Wait,
         Topic::Refusal(refusal) if refusal.weight == Weight::Major => Kind::Refusal,
         Topic::Refusal(refusal) if refusal.weight == Weight::Routine => Kind::Routine,
-        Topic::Reaction if highlight.rank == Rank::Step => Kind::Routine,
-        Topic::Reaction => Kind::Reaction,
+        Topic::Reaction(RemarkKind::Step) => Kind::Routine,
+        Topic::Reaction(RemarkKind::Answer) => Kind::Read,
+        Topic::Reaction(RemarkKind::Loss) => Kind::Impasse,
+        Topic::Reaction(_) => Kind::Reaction,
         Topic::Remark(RemarkKind::Answer) => Kind::Answer,
         Topic::Remark(RemarkKind::Loss) => Kind::Loss,
         Topic::Remark(RemarkKind::Outcome) | Topic::CaughtUp => Kind::Outcome,
@@ -339,5 +368,7 @@ fn violations(player: &dyn Player) -> Vec<Fact> {
 
 /// The English of a remark on an event for several nodes: `commit` for `commits`.
 fn plural_of(player: &dyn Player, event: u32, deed: &LocalizedText) -> Option<String> {
-    player.words().remarks(event).into_iter().find(|remark| remark.text == *deed)?.plural
+    let mut remarks =
+        player.words().remarks(event).into_iter().chain(player.words().explanations(event));
+    remarks.find(|remark| remark.text == *deed)?.plural
 }

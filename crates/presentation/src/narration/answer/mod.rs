@@ -1,7 +1,7 @@
-//! The answer to what a run asks: its result, one reason, and then every step of its author with
-//! what followed it.
+//! The answer to what a run asks: its result, its faults, how the protocol dealt with them, and then
+//! every step of its author with what followed it.
 //!
-//! > **The transaction is committed.** The participant R2 learns the outcome because the
+//! > **The transaction is committed.** C1 crashes before it sends Commit, and then C1 restarts. The
 //! > coordinator C1 finds its decision in its log.
 //! >
 //! > C1 crashes before it sends Commit.
@@ -83,19 +83,16 @@ impl Answer {
         let steps = steps(player, highlights);
         let facts = facts(player, highlights);
 
-        let mut violation = None;
-        let mut reason = Reason::default();
+        let (mut violation, mut needed) = (None, Vec::new());
         if let Outcome::Violated { .. } = outcome
             && let Some(noticed) = noticed_violation(player, Lang::En)
         {
             violation = Some(Moment { applied: noticed.event + 1, time: noticed.at });
-            let story = narration.violation.as_ref();
-            reason = Reason::of_violation(&steps, &tested.faults_behind(&noticed, story));
-        } else if outcome.has_no_obstacle() {
-            reason = Reason::of_result(player, &steps, &facts, tested.key_step);
+            needed = tested.faults_behind(&noticed, narration.violation.as_ref());
         }
 
-        let lead = Lead::of(player, &outcome, &facts, &reason, tested);
+        let reason = Reason::of(player, &outcome, (&steps, &facts), tested, &needed);
+        let lead = Lead::of(player, &outcome, &facts, &reason);
         let rows = rows(player, &outcome, &steps, &facts, &reason);
 
         note.text = lead.text();

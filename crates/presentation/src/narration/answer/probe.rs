@@ -31,9 +31,9 @@ impl FailedProbe {
             localized!("If a client now asked {who} {en}", "如果客户端现在请求 {who} {zh}")
         };
         if self.is_answered {
-            localized!("{}, that would fail.", "{}，这个请求会失败。", request)
+            localized!("{}, that would fail", "{}，这个请求会失败", request)
         } else {
-            localized!("{}, it would get no answer.", "{}，将得不到响应。", request)
+            localized!("{}, it would get no answer", "{}，将得不到响应", request)
         }
     }
 }

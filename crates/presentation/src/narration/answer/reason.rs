@@ -1,118 +1,111 @@
-//! The one sentence that says why a run ends as it does.
+//! The lead's sentences on the faults, and on how the protocol has dealt with them.
 //!
-//! Order alone proves no cause. The reason for a violation is the faults without which a rerun
-//! avoids it. The reason for any other result is a step on the chain of messages that leads to it,
-//! or a refusal without whose rule a rerun violates an invariant.
+//! Order alone proves no cause. Faults are the cause of a violation only if a rerun without them
+//! avoids it. Otherwise they are only told, and so is the step that answers them.
 
 use splitbrain_base::lang::LocalizedText;
 use splitbrain_base::localized;
 
 use crate::lanes::{At, Clients};
 use crate::narration::answer::facts::{Fact, Kind};
-use crate::narration::answer::reruns::KeyStep;
+use crate::narration::answer::reruns::{KeyStep, Tested};
+use crate::narration::answer::ring;
 use crate::narration::answer::steps::{Step, StepKind};
+use crate::narration::answer::takeovers::{changes_of_leader, last_handover};
 use crate::narration::answer::triggers::{chain_to, start_of_step};
+use crate::narration::outcome::Outcome;
 use crate::narration::requests::client_requests;
-use crate::narration::words::{as_clause, name, spaced};
+use crate::narration::words::{as_clause, spaced};
 use crate::player::{EventCategory, Player};
 
-/// The most faults that the reason for a violation names. The rows mark all of them.
-const FAULTS_MAX: usize = 3;
+/// The most steps that the lead names. The rows have all of them.
+const STEPS_MAX: usize = 4;
 
-/// A reason, with its sources in the rows. Many runs have none.
+/// Two sentences without full stops, with their sources in the rows. Either may be empty.
 #[derive(Default)]
 pub(super) struct Reason {
-    /// A sentence without its full stop.
-    pub text: LocalizedText,
-    /// The first event of each step that it rests on.
+    pub fault: LocalizedText,
+    pub response: LocalizedText,
+    /// The first event of each step that a violation needs.
     pub steps: Vec<u32>,
-    /// The facts that it quotes.
-    facts: Vec<(At, Kind)>,
+    /// The fact that the response quotes.
+    quoted: Option<(At, Kind)>,
 }
 
 impl Reason {
-    /// The reason for a violation that needs the faults in the events `needed`.
-    pub fn of_violation(steps: &[Step], needed: &[u32]) -> Reason {
+    /// `needed` has the events of the faults without which a rerun avoids the run's violation.
+    pub fn of(
+        player: &dyn Player,
+        outcome: &Outcome,
+        (steps, facts): (&[Step], &[Fact]),
+        tested: Tested,
+        needed: &[u32],
+    ) -> Reason {
         let is_needed = |step: &&Step| needed.iter().any(|event| step.events.contains(event));
         let blamed = Vec::from_iter(steps.iter().filter(is_needed));
-        let named = &blamed[blamed.len().saturating_sub(FAULTS_MAX)..];
-        Reason {
-            text: because(named.iter().map(|step| &step.text)),
-            steps: blamed.iter().map(|step| *step.events.start()).collect(),
-            facts: Vec::new(),
-        }
-    }
+        let fault = if blamed.is_empty() {
+            faults(player, steps)
+        } else {
+            localized!("This happens because {}", "这是因为{}", spaced(&listed(&blamed)))
+        };
+        let blamed = blamed.iter().map(|step| *step.events.start()).collect();
+        let reason = Reason { fault, steps: blamed, ..Reason::default() };
 
-    /// The reason for a transaction's decision, or for the last answer to a request.
-    pub fn of_result(
-        player: &dyn Player,
-        steps: &[Step],
-        facts: &[Fact],
-        key_step: Option<&KeyStep>,
-    ) -> Reason {
-        let requests = client_requests(player);
-        let is_transaction = player.clients().kind() == Clients::Transactors;
-        if player.script().is_some() || is_transaction && requests.len() != 1 {
-            return Reason::default();
+        let own_words = match tested.contrast(player, outcome) {
+            None if player.has_ring() => {
+                Some(ring::response(player, outcome, steps, facts).unwrap_or_default())
+            }
+            None if outcome.has_no_obstacle() => changes_of_leader(player, facts),
+            contrast => contrast,
+        };
+        if let Some(response) = own_words {
+            return Reason { response, ..reason };
         }
 
-        let first_fault = steps.iter().find(|step| step.kind == StepKind::Fault);
-        let first_fault = first_fault.map(|step| *step.events.start());
-        let search = Search { player, facts, first_fault };
-
-        // A rule's step gives its own reason.
-        let decision = facts.iter().find(|fact| fact.kind == Kind::Outcome).map(|fact| fact.at);
-        let last_answer = requests.iter().filter_map(|request| request.answered()).max();
-        let result = if is_transaction { decision } else { last_answer };
-        let rule = result.and_then(|at| search.rule_behind(at));
-        if let Some(rule) = rule.or_else(|| search.proven(key_step?)) {
-            return Reason::of_facts(rule.text.clone(), &[rule]);
+        let mut faults = steps.iter().filter(|step| step.kind == StepKind::Fault);
+        let first_fault = faults.next().map(|step| *step.events.start());
+        match (Search { player, facts, first_fault }).response(outcome, tested.key_step) {
+            Some(fact) => {
+                Reason { response: fact.text.clone(), quoted: Some((fact.at, fact.kind)), ..reason }
+            }
+            None => reason,
         }
-
-        if is_transaction {
-            return search.behind_last_outcome().unwrap_or_default();
-        }
-
-        let sources = last_answer.map_or_else(Vec::new, |answer| search.behind_answer(answer));
-        Reason::of_facts(because(sources.iter().map(|fact| &fact.text)), &sources)
-    }
-
-    fn of_facts(text: LocalizedText, sources: &[&Fact]) -> Reason {
-        let facts = sources.iter().map(|fact| (fact.at, fact.kind)).collect();
-        Reason { text, steps: Vec::new(), facts }
-    }
-
-    /// Whether the reason quotes a step at which a node refuses or gives something up.
-    pub fn quotes_rule(&self) -> bool {
-        self.facts.iter().any(|(_, kind)| matches!(kind, Kind::Refusal | Kind::Loss))
-    }
-
-    /// Whether it quotes a fact that is later than `fact`.
-    pub fn follows(&self, fact: &Fact) -> bool {
-        self.facts.iter().any(|(at, _)| *at > fact.at)
     }
 
     pub fn has(&self, fact: &Fact) -> bool {
-        self.facts.contains(&(fact.at, fact.kind))
+        self.quoted == Some((fact.at, fact.kind))
     }
 }
 
-/// Joins sentences into one that explains the sentence before it; empty if there are none.
-fn because<'a>(sentences: impl Iterator<Item = &'a LocalizedText>) -> LocalizedText {
-    let clauses = Vec::from_iter(sentences.map(as_clause));
-    let Some((first, others)) = clauses.split_first() else { return LocalizedText::default() };
+/// The sentence on the faults and their repairs. A ring's changes of membership count as faults.
+fn faults(player: &dyn Player, steps: &[Step]) -> LocalizedText {
+    let is_named = |step: &&Step| match step.kind {
+        StepKind::Fault | StepKind::Repair => true,
+        StepKind::Command => player.has_ring(),
+        StepKind::Request | StepKind::LateArrival => false,
+    };
+    listed(&Vec::from_iter(steps.iter().filter(is_named)))
+}
 
-    let mut text = localized!("This happens because {}", "这是因为{}", spaced(first));
-    for (index, clause) in others.iter().enumerate() {
-        // A clause may have commas of its own.
-        let mark = if others.len() > 1 { ";" } else { "," };
+/// Joins the last of some steps into one clause, and counts the others.
+fn listed(steps: &[&Step]) -> LocalizedText {
+    let (earlier, named) = steps.split_at(steps.len().saturating_sub(STEPS_MAX));
+    let Some((first, others)) = named.split_first() else { return LocalizedText::default() };
+
+    let mut text = as_clause(&first.text);
+    for (index, step) in others.iter().enumerate() {
+        let clause = as_clause(&step.text);
         text = if index + 1 < others.len() {
-            localized!("{}{mark} {}", "{}，{}", text, clause)
+            localized!("{}, {}", "{}，{}", text, clause)
         } else {
-            localized!("{}{mark} and {}", "{}，而且{}", text, spaced(clause))
+            localized!("{}, and then {}", "{}，然后{}", text, spaced(&clause))
         };
     }
-    text
+    match earlier.len() {
+        0 => text,
+        1 => localized!("after another step, {}", "在另一个步骤之后，{}", text),
+        count => localized!("after {count} other steps, {}", "在另外 {count} 个步骤之后，{}", text),
+    }
 }
 
 struct Search<'a> {
@@ -122,41 +115,57 @@ struct Search<'a> {
 }
 
 impl<'a> Search<'a> {
-    /// The latest step on the way to `result` at which a node refuses or gives something up.
-    fn rule_behind(&self, result: At) -> Option<&'a Fact> {
-        let mut chain = self.leading_to(result).into_iter();
-        chain.rfind(|fact| matches!(fact.kind, Kind::Refusal | Kind::Loss))
+    /// The step with which the protocol deals with the faults, or with contention.
+    fn response(&self, outcome: &Outcome, key_step: Option<&KeyStep>) -> Option<&'a Fact> {
+        if let Outcome::Violated { .. } = outcome {
+            return self.loss_before_violation();
+        }
+        if self.player.script().is_some() {
+            return None;
+        }
+        let behind_result = if outcome.has_no_obstacle() { self.behind_result() } else { None };
+        behind_result
+            .or_else(|| self.takeover())
+            .or_else(|| self.proven(key_step?))
+            .or_else(|| self.first_reaction())
     }
 
-    /// The fact of a refusal that prevents a violation, unless its node only waits.
-    fn proven(&self, step: &KeyStep) -> Option<&'a Fact> {
-        step.prevents?;
-        let is_step = |it: &&Fact| it.at == step.highlight.at && it.deed == step.highlight.deed;
-        self.facts.iter().find(is_step).filter(|fact| fact.kind != Kind::Wait)
+    /// The loss in the change of leader that ends with the first violation, such as a lease's end.
+    fn loss_before_violation(&self) -> Option<&'a Fact> {
+        let violation = self.facts.iter().position(|fact| fact.kind == Kind::Violation)?;
+        match last_handover(&self.facts[..violation])[..] {
+            [loss, takeover] if takeover.at == self.facts[violation].at => Some(loss),
+            _ => None,
+        }
+    }
+
+    /// A step on the chain of messages that leads to the first decision, or to the last answer.
+    fn behind_result(&self) -> Option<&'a Fact> {
+        let is_rule = |fact: &&Fact| matches!(fact.kind, Kind::Refusal | Kind::Loss);
+        if self.player.clients().kind() == Clients::Transactors {
+            let mut decisions = self.facts.iter().filter(|fact| fact.kind == Kind::Outcome);
+            let rule = decisions.find_map(|it| self.leading_to(it.at).into_iter().rfind(is_rule));
+            return rule.or_else(|| self.behind_last_outcome());
+        }
+
+        let answer = client_requests(self.player).iter().filter_map(|it| it.answered()).max()?;
+        let chain = self.leading_to(answer);
+        let first =
+            |kind| chain.iter().copied().find(|it| it.kind == kind && self.follows_fault(it));
+        (chain.iter().copied().rfind(is_rule))
+            .or_else(|| self.takeover())
+            .or_else(|| chain.iter().copied().find(|it| it.kind == Kind::Reaction))
+            .or_else(|| first(Kind::MetCount))
+            .or_else(|| first(Kind::UsualCount))
     }
 
     /// How a decision has reached the last participant in spite of the faults.
-    fn behind_last_outcome(&self) -> Option<Reason> {
+    fn behind_last_outcome(&self) -> Option<&'a Fact> {
         let last = self.facts.iter().rfind(|fact| fact.kind == Kind::Outcome)?;
-        let learner = self.player.outline(last.at.event)?.node?;
-        let mut chain = self.leading_to(last.at);
-        chain.retain(|fact| *fact != last && self.follows_fault(fact));
-        if let Some(rule) = chain.iter().rfind(|it| it.kind == Kind::Refusal) {
-            return Some(Reason::of_facts(rule.text.clone(), &[rule]));
-        }
-        let source = chain.iter().find(|it| it.kind == Kind::Reaction || self.is_recovery(it))?;
-
-        // The decision was made before, so none of this is the reason for it.
-        if source.nodes.contains(&learner) {
-            return Some(Reason::of_facts(source.text.clone(), &[source]));
-        }
-        let who = name(self.player.cluster(), learner);
-        let text = localized!(
-            "{who} learns the outcome because {}",
-            "{who} 得知结果，是因为{}",
-            spaced(&source.text)
-        );
-        Some(Reason::of_facts(text, &[source]))
+        let mut chain = self.leading_to(last.at).into_iter();
+        chain.find(|it| {
+            self.follows_fault(it) && (it.kind == Kind::Reaction || self.is_recovery(it))
+        })
     }
 
     /// Whether a fact is what a node decides, or waits for, as it restarts.
@@ -167,45 +176,34 @@ impl<'a> Search<'a> {
         restarts && matches!(fact.kind, Kind::Outcome | Kind::Wait)
     }
 
-    /// How an answer has come about in spite of the faults.
-    fn behind_answer(&self, answer: At) -> Vec<&'a Fact> {
-        // After a later change of leader, the result is about that.
-        if self.facts.iter().any(|fact| fact.kind == Kind::Leader && fact.at > answer) {
-            return Vec::new();
-        }
-
-        let mut chain = self.leading_to(answer);
-        chain.retain(|fact| self.follows_fault(fact));
-        let first = |kind| chain.iter().copied().find(|fact| fact.kind == kind);
-
-        let mut sources = Vec::from_iter(self.takeover_behind(answer));
-        sources.extend(first(Kind::Reaction));
-        if sources.is_empty() {
-            sources.extend(first(Kind::MetCount).or(first(Kind::UsualCount)));
-        }
-        sources
+    /// The last change of leader, if it follows a fault.
+    fn takeover(&self) -> Option<&'a Fact> {
+        last_handover(self.facts).pop().filter(|fact| self.follows_fault(fact))
     }
 
-    /// The change of leader that has made a node the one that sends an answer.
-    fn takeover_behind(&self, answer: At) -> Option<&'a Fact> {
-        let player = self.player;
-        let (server, _) = player.message_ends(player.event_messages(answer.event).0?)?;
-        let latest = self.facts.iter().rfind(|it| it.kind == Kind::Leader && it.at < answer)?;
-        let had_predecessor = player.role_spans().iter().any(|span| {
-            span.role.style.has_crown() && span.from < latest.at && span.node != server
-        });
-        (latest.nodes == [server] && had_predecessor && self.follows_fault(latest))
-            .then_some(latest)
+    /// The fact of a refusal without whose rule a rerun violates an invariant.
+    fn proven(&self, step: &KeyStep) -> Option<&'a Fact> {
+        step.prevents?;
+        self.facts.iter().find(|it| it.at == step.highlight.at && it.deed == step.highlight.deed)
+    }
+
+    /// The first step after a fault that is no part of every request.
+    fn first_reaction(&self) -> Option<&'a Fact> {
+        let is_reaction = |kind| matches!(kind, Kind::Refusal | Kind::Loss | Kind::Reaction);
+        self.facts.iter().find(|fact| self.follows_fault(fact) && is_reaction(fact.kind))
     }
 
     /// The facts of the steps whose messages lead to `last`, in order.
     fn leading_to(&self, last: At) -> Vec<&'a Fact> {
         let chain = chain_to(self.player, last.event);
+        let first = chain.iter().copied().min().unwrap_or_default();
+        let later = &self.facts[self.facts.partition_point(|fact| fact.at.event < first)..];
         let is_of_actor = |fact: &Fact| {
             let actor = self.player.outline(fact.at.event).and_then(|event| event.node);
             actor.is_some_and(|node| fact.nodes.contains(&node))
         };
-        self.facts.iter().filter(|it| chain.contains(&it.at.event) && is_of_actor(it)).collect()
+        let until_last = later.iter().take_while(|fact| fact.at.event <= last.event);
+        until_last.filter(|it| chain.contains(&it.at.event) && is_of_actor(it)).collect()
     }
 
     fn follows_fault(&self, fact: &Fact) -> bool {

@@ -8,6 +8,7 @@ use crate::narration::consequence::Consequence;
 use crate::narration::highlights::{Highlight, Topic};
 use crate::narration::node_action::if_kept;
 use crate::narration::outcome::Outcome;
+use crate::narration::words::names;
 use crate::narration::words::{at_time, property_name, sentence, spaced};
 use crate::narration::{ReasonStep, ViolationStory};
 use crate::player::{FaultOutcome, ParamText, Player, ViolationView};
@@ -50,33 +51,34 @@ impl Tested<'_> {
         }
     }
 
-    /// The sentence of the lead on what did not happen; empty if no rerun bears on the outcome.
-    pub(super) fn contrast(&self, player: &dyn Player, outcome: &Outcome) -> LocalizedText {
+    /// The lead's sentence on what did not happen, without its full stop, if a rerun bears on the
+    /// outcome.
+    pub(super) fn contrast(&self, player: &dyn Player, outcome: &Outcome) -> Option<LocalizedText> {
         if self.is_slower && outcome.is_failure() {
-            return localized!(
-                "The timeouts are too short for this latency.",
-                "对这个延迟来说，超时太短了。"
-            );
+            return Some(localized!(
+                "The timeouts are too short for this latency",
+                "对这个延迟来说，超时太短了"
+            ));
         }
 
         if let Outcome::Blocked { nodes, .. } = outcome
             && let Some(KeyStep { highlight, prevents: Some(property) }) = self.key_step
             && matches!(&highlight.topic, Topic::Refusal(refusal) if refusal.is_wait)
         {
-            let they = if nodes.len() == 1 { "it" } else { "they" };
-            return localized!(
-                "If {they} did not wait, {} would be violated.",
-                "如果不等待，就会违反{}。",
+            return Some(localized!(
+                "If {} did not wait, {} would be violated",
+                "如果 {} 不等待，就会违反{}",
+                names(player.cluster(), nodes),
                 spaced(&property_name(player.cluster(), *property))
-            );
+            ));
         }
 
         match (outcome, self.needed_rule, self.failed_probe) {
             (Outcome::Violated { .. }, Some(rule), _) => {
-                localized!("{}, that would not happen.", "{}，就不会这样。", if_kept(rule))
+                Some(localized!("{}, that would not happen", "{}，就不会这样", if_kept(rule)))
             }
-            (_, _, Some(probe)) if outcome.has_no_obstacle() => probe.in_words(player),
-            _ => LocalizedText::default(),
+            (_, _, Some(probe)) if outcome.has_no_obstacle() => Some(probe.in_words(player)),
+            _ => None,
         }
     }
 

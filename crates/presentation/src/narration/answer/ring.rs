@@ -1,40 +1,81 @@
-//! The part of a lead that is about a hash ring's keys. It quotes the ring's reports.
+//! The lead of a hash ring's run. It quotes the ring's view, and leaves catching up to the rows.
 
 use splitbrain_base::lang::LocalizedText;
-use splitbrain_base::localized;
 
-use crate::narration::answer::facts::Fact;
-use crate::narration::words::{as_clause, sentence};
+use crate::lanes::OperationEnd;
+use crate::narration::answer::facts::{Fact, Kind};
+use crate::narration::answer::lead::fates;
+use crate::narration::answer::steps::{Step, StepKind};
+use crate::narration::ending_text::clause;
+use crate::narration::outcome::Outcome;
+use crate::narration::requests::client_requests;
+use crate::player::{Moment, Player};
 use crate::ring_report::Subject;
 
-/// The sentence on the latest move of keys, without its full stop.
-pub(super) fn last_move(facts: &[Fact]) -> Option<LocalizedText> {
-    facts.iter().rfind(|fact| fact.report == Some(Subject::Move)).map(|fact| fact.text.clone())
+/// The clauses on the result: the harm, or else the keys that move and the last answer.
+pub(super) fn result(player: &dyn Player, outcome: &Outcome, facts: &[Fact]) -> Vec<LocalizedText> {
+    let mut clauses = harm(player, outcome, facts);
+    if clauses.is_empty() {
+        clauses.extend(player.ring().total_move(end(player)));
+
+        // An answer from before the first change says nothing about it.
+        let first_change = facts.iter().position(|fact| fact.report.is_some()).unwrap_or(0);
+        let answer = facts[first_change..].iter().rfind(|fact| fact.kind == Kind::Answer);
+        clauses.extend(answer.map(|fact| fact.text.clone()));
+    }
+    if outcome.has_no_obstacle() && !outcome.is_at_rest() {
+        clauses.push(clause(player, outcome));
+    }
+    clauses
 }
 
-/// Returns the sentences on the keys that move and on what clients have in the end, without full
-/// stops, and a whole sentence on what they lacked at first. Of keys that `stay_unavailable`, the
-/// run's ending tells.
-pub(super) fn keys(facts: &[Fact], stay_unavailable: bool) -> (Vec<LocalizedText>, LocalizedText) {
-    let mut sentences = vec![last_move(facts).unwrap_or(localized!("no key moves", "没有键迁移"))];
-    let is_of_clients =
-        |fact: &&Fact| matches!(fact.report, Some(Subject::Service | Subject::Recovery));
-    let mut reports = Vec::from_iter(facts.iter().filter(is_of_clients));
-
-    // Where nothing has moved, a recovery would only say so again.
-    let last = reports.pop();
-    reports.retain(|report| report.report == Some(Subject::Service));
-    if let Some(last) = last
-        && !stay_unavailable
-        && (last_move(facts).is_some() || last.report == Some(Subject::Service))
-    {
-        sentences.push(last.text.clone());
-        sentences.extend(last.details.iter().cloned());
+/// How the ring has dealt with the faults, in words that the result does not have.
+pub(super) fn response(
+    player: &dyn Player,
+    outcome: &Outcome,
+    steps: &[Step],
+    facts: &[Fact],
+) -> Option<LocalizedText> {
+    let last = |subject| facts.iter().rfind(|fact| fact.report == Some(subject));
+    let waits = matches!(outcome, Outcome::Waiting { .. }) || failure(player, facts).is_some();
+    if waits && let Some(outage) = last(Subject::Service) {
+        return Some(outage.text.clone());
+    }
+    if last(Subject::Move).is_some() && !harm(player, outcome, facts).is_empty() {
+        return player.ring().total_move(end(player));
     }
 
-    // Of one event's reports, the last is about writes, and the others may still hold.
-    let first = reports.iter().rfind(|report| report.at == reports[0].at);
-    let at_first = first
-        .map(|first| sentence(&localized!("at first, {}", "起初，{}", as_clause(&first.text))));
-    (sentences, at_first.unwrap_or_default())
+    // A repair outdates the declarations before it.
+    let repair = steps.iter().rfind(|step| step.kind == StepKind::Repair);
+    let is_current = |fact: &&Fact| repair.is_none_or(|step| *step.events.start() <= fact.at.event);
+    let after_repair = repair.and(last(Subject::Move)).filter(is_current);
+    Some(last(Subject::Declaration).filter(is_current).or(after_repair)?.text.clone())
+}
+
+/// The clauses on what is lost, what fails, and what is unavailable or has two owners in the end.
+fn harm(player: &dyn Player, outcome: &Outcome, facts: &[Fact]) -> Vec<LocalizedText> {
+    let mut clauses = Vec::from_iter(player.words().outcome_text(end(player)));
+    clauses.extend(failure(player, facts).map(|fact| fact.text.clone()));
+    clauses.extend(fates(player, outcome, &client_requests(player), false).0);
+
+    let stay_unavailable =
+        outcome.is_at_rest() && player.ring().unavailable_keys(end(player)).is_some();
+    if stay_unavailable || !outcome.has_no_obstacle() {
+        clauses.push(clause(player, outcome));
+    }
+    clauses
+}
+
+/// The last answer that reports a failure to its client.
+fn failure<'a>(player: &dyn Player, facts: &'a [Fact]) -> Option<&'a Fact> {
+    let mut operations = player.clients().lanes().operations.iter().rev();
+    let failed = operations.find_map(|operation| match operation.end {
+        OperationEnd::Failed(at) => Some(at),
+        _ => None,
+    })?;
+    facts.iter().find(|fact| fact.kind == Kind::Answer && fact.at == failed)
+}
+
+fn end(player: &dyn Player) -> Moment {
+    Moment { applied: player.event_count(), time: player.progress().simulated }
 }

@@ -1,6 +1,6 @@
 //! The rows of an answer: each step opens one, and each fact joins the row in which it happened.
 
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 use std::ops::{Range, RangeInclusive};
 
 use splitbrain_base::lang::LocalizedText;
@@ -125,17 +125,27 @@ pub(super) fn rows(
         told_routines: Vec::new(),
     };
 
+    let stretches = stretches(player, steps, facts);
+    let mut told = Vec::from_iter(stretches.iter().map(|stretch| folding.choose(stretch)));
+    if !folding.is_workload {
+        complete_phases(&stretches, &mut told);
+    }
+
     let mut rows = Vec::new();
-    for stretch in stretches(player, steps, facts) {
+    for (stretch, told) in stretches.into_iter().zip(told) {
         let mut lines = Vec::new();
-        for (fact, is_told) in folding.arrange(&stretch) {
+        for (fact, is_told) in folding.arrange(stretch.facts, told) {
             lines.extend(lines_of(&fact, is_told, reason));
         }
         if folding.is_workload {
             lines.extend(answers_counted(player, &stretch));
         }
         // The lead has the nodes that stay blocked.
-        if stretch.steps.iter().any(|step| step.kind != StepKind::Request) {
+        if stretch
+            .steps
+            .iter()
+            .any(|step| !matches!(step.kind, StepKind::Request | StepKind::Command))
+        {
             lines.extend(stretch.next.and_then(|next| blocked_until(player, next)));
         }
         rows.extend(row(stretch.steps, lines, reason));
@@ -197,7 +207,7 @@ fn lines_of(fact: &Fact, is_told: bool, reason: &Reason) -> Vec<Line> {
     let emphasis = match fact.kind {
         _ if reason.has(fact) => Emphasis::Reason,
         Kind::Violation => Emphasis::Violation,
-        Kind::Answer | Kind::Outcome | Kind::Leader if is_told => Emphasis::Result,
+        Kind::Answer | Kind::Read | Kind::Outcome | Kind::Leader if is_told => Emphasis::Result,
         _ => Emphasis::None,
     };
     let plain = |text| RowSentence { text: sentence(text), emphasis: Emphasis::None };
@@ -266,6 +276,29 @@ fn gist(fact: &Fact) -> (Kind, u64) {
     }
 }
 
+/// Tells a phase for all of its nodes if it is told for one, or the others would seem to skip it.
+fn complete_phases(stretches: &[Stretch], told: &mut [Vec<bool>]) {
+    let facts = || stretches.iter().flat_map(|stretch| stretch.facts);
+    let is_phase = |fact: &Fact| fact.kind == Kind::Routine && !fact.deed.is_empty();
+
+    let mut phases: BTreeMap<u64, Vec<NodeId>> = BTreeMap::new();
+    for (fact, is_told) in facts().zip(told.iter().flatten()) {
+        if *is_told && is_phase(fact) {
+            phases.entry(fingerprint(&fact.deed.en)).or_default().extend(&fact.nodes);
+        }
+    }
+
+    for (fact, is_told) in facts().zip(told.iter_mut().flatten()) {
+        if is_phase(fact)
+            && let Some(nodes) = phases.get_mut(&fingerprint(&fact.deed.en))
+            && fact.nodes.iter().any(|node| !nodes.contains(node))
+        {
+            nodes.extend(&fact.nodes);
+            *is_told = true;
+        }
+    }
+}
+
 /// What decides which facts are folded, as the rows are made in order.
 struct Folding<'a> {
     player: &'a dyn Player,
@@ -279,8 +312,8 @@ struct Folding<'a> {
 }
 
 impl Folding<'_> {
-    /// The facts of a stretch, each with whether it is told or folded.
-    fn arrange(&mut self, stretch: &Stretch) -> Vec<(Fact, bool)> {
+    /// For each fact of a stretch, whether it is told rather than folded.
+    fn choose(&mut self, stretch: &Stretch) -> Vec<bool> {
         // The reason stands for all facts that are like it.
         let reasons = stretch.facts.iter().filter(|fact| self.reason.has(fact));
         let mut seen = BTreeSet::from_iter(reasons.map(gist));
@@ -297,19 +330,29 @@ impl Folding<'_> {
             *first = true;
         }
 
-        let mut arranged: Vec<(Fact, bool)> = Vec::new();
-        let mut folded = 0;
-        for (fact, is_told) in stretch.facts.iter().zip(told) {
-            if is_told && fact.kind == Kind::Routine {
+        for (fact, is_told) in stretch.facts.iter().zip(&told) {
+            if *is_told && fact.kind == Kind::Routine {
                 self.told_routines.extend(self.kind_of_trigger(fact).zip(Some(fact.deed.clone())));
             }
+        }
+        told
+    }
 
-            if let Some((last, is_last_told)) = arranged.last_mut()
+    /// Joins neighbouring facts in which several nodes do the same.
+    fn arrange(&self, facts: &[Fact], told: Vec<bool>) -> Vec<(Fact, bool)> {
+        let mut arranged: Vec<(Fact, bool)> = Vec::new();
+        let mut folded = 0;
+        for (fact, is_told) in facts.iter().zip(told) {
+            // What is folded does not come between two facts that are told.
+            let previous = arranged.iter().rposition(|(_, is_last_told)| *is_last_told || !is_told);
+            if let Some(index) = previous
+                && let (last, is_last_told) = &mut arranged[index]
                 && *is_last_told == is_told
                 && !self.reason.has(last)
                 && !self.reason.has(fact)
                 && last.absorb(self.player, fact)
             {
+                arranged[index..].rotate_left(1);
                 continue;
             }
 
@@ -357,14 +400,14 @@ impl Folding<'_> {
         match fact.kind {
             _ if fact.report.is_some() => true,
             Kind::Violation => true,
-            Kind::Answer | Kind::Outcome if self.is_workload => {
+            Kind::Answer | Kind::Read | Kind::Outcome if self.is_workload => {
                 is_new && fact.at.event >= self.first_fault
             }
             Kind::Leader if self.is_workload => {
                 is_new || later.iter().all(|it| it.kind != Kind::Leader)
             }
-            Kind::Answer | Kind::Outcome | Kind::Leader => true,
-            Kind::Loss | Kind::Refusal | Kind::Wait => is_new,
+            Kind::Answer | Kind::Read | Kind::Outcome | Kind::Leader => true,
+            Kind::Impasse | Kind::Loss | Kind::Refusal | Kind::Wait | Kind::Reaction => is_new,
             // What a node makes of replies that differ is no routine.
             Kind::Routine => {
                 is_new
@@ -381,9 +424,7 @@ impl Folding<'_> {
             Kind::OpenCount if before.is_some_and(|it| it.kind == Kind::Leader) => false,
             Kind::OpenCount if self.is_overtaken(stretch, fact, later) => false,
             Kind::OpenCount => is_new,
-            Kind::Reaction | Kind::Other | Kind::MetCount => {
-                is_new && fact.at.event >= self.first_fault
-            }
+            Kind::Other | Kind::MetCount => is_new && fact.at.event >= self.first_fault,
         }
     }
 

@@ -2,9 +2,11 @@
 
 use std::ops::RangeInclusive;
 
+use splitbrain_base::lang::Lang;
 use splitbrain_base::lang::LocalizedText;
 use splitbrain_base::localized;
 use splitbrain_judge::operation::Action;
+use splitbrain_scenario::scenario::TimedRequest;
 use splitbrain_sim::fault::Fault;
 use splitbrain_sim::protocol::NodeId;
 use splitbrain_sim::sort::sort_by_number;
@@ -18,6 +20,7 @@ use crate::narration::news::dropped_message;
 use crate::narration::requests::{client_requests, is_of_client};
 use crate::narration::words::name;
 use crate::player::Player;
+use crate::script;
 
 /// Up to this many requests of clients are steps. More are a workload, and are counted.
 const REQUESTS_MAX: usize = 12;
@@ -41,8 +44,10 @@ pub(super) enum StepKind {
     Fault,
     Repair,
     LateArrival,
-    /// A client's request, an operator's command, or a forced timeout.
+    /// A client's request.
     Request,
+    /// An operator's command, or a forced timeout.
+    Command,
 }
 
 /// Whether a run has so many requests that they are counted.
@@ -68,6 +73,10 @@ pub(super) fn steps(player: &dyn Player, highlights: &Highlights) -> Vec<Step> {
         if !is_workload || !is_of_client(player, request) {
             steps.extend(of_request(player, request));
         }
+    }
+
+    if !is_workload {
+        steps.extend(player.clients().held_requests().iter().map(|held| of_held(player, held)));
     }
 
     sort_by_number(&mut steps, |step| (*step.events.start()).into());
@@ -113,9 +122,28 @@ fn of_request(player: &dyn Player, request: &Request) -> Option<Step> {
         time: at.time,
         text: request_text(player, request)?,
         effect: LocalizedText::default(),
-        kind: StepKind::Request,
+        kind: if is_of_client(player, request) { StepKind::Request } else { StepKind::Command },
         targets: Vec::new(),
     })
+}
+
+/// A request to a paused node has no event until that resumes, so it stands at the last before it.
+fn of_held(player: &dyn Player, request: &TimedRequest) -> Step {
+    let event = player.events_until(request.at).saturating_sub(1);
+    let who = name(player.cluster(), request.node);
+    let [en, zh] = [Lang::En, Lang::Zh]
+        .map(|lang| script::words::briefly(player, request.node, request.word, lang).0);
+    Step {
+        events: event..=event,
+        time: request.at,
+        text: localized!(
+            "{who}’s request ({en}) has to wait until {who} resumes",
+            "{who} 的请求（{zh}）要等到 {who} 继续运行"
+        ),
+        effect: LocalizedText::default(),
+        kind: StepKind::Request,
+        targets: Vec::new(),
+    }
 }
 
 fn request_text(player: &dyn Player, request: &Request) -> Option<LocalizedText> {

@@ -7,7 +7,6 @@ use crate::ledger::Request;
 use crate::logs::Origin;
 use crate::narration::answer::facts::{Fact, Kind};
 use crate::narration::answer::fate;
-use crate::narration::answer::reason::Reason;
 use crate::narration::outcome::Outcome;
 use crate::narration::words::name;
 use crate::player::{Moment, Player};
@@ -34,7 +33,6 @@ pub(super) fn add_inherited_writes(player: &dyn Player, facts: &mut [Fact]) {
                 fact.text =
                     localized!("{}, with {write} in its log", "{}，日志中有 {write}", fact.text);
             }
-            // A lead may quote the election as a reason, and this is no part of one.
             Some(Inherited::Lacking(write)) => {
                 fact.details.push(localized!("its log lacks {write}", "它的日志中没有 {write}"));
             }
@@ -74,22 +72,6 @@ pub(super) fn last_handover(facts: &[Fact]) -> Vec<&Fact> {
     loss.into_iter().chain([&facts[last]]).collect()
 }
 
-/// The facts of the last handover that `reason` does not quote, if that handover follows a fault.
-pub(super) fn untold_handover<'a>(
-    player: &dyn Player,
-    facts: &'a [Fact],
-    reason: &Reason,
-) -> Vec<&'a Fact> {
-    let mut handover = last_handover(facts);
-    let Some(&takeover) = handover.last() else { return handover };
-    let first_fault = player.fault_outcomes().iter().filter_map(|it| it.event).min();
-    if first_fault.is_none_or(|event| event > takeover.at.event) || reason.has(takeover) {
-        return Vec::new();
-    }
-    handover.retain(|fact| !reason.has(fact));
-    handover
-}
-
 /// The sentence on how often a replicated log changes its leader after the last fault, if that is
 /// often.
 pub(super) fn changes_of_leader(player: &dyn Player, facts: &[Fact]) -> Option<LocalizedText> {
@@ -107,22 +89,22 @@ pub(super) fn changes_of_leader(player: &dyn Player, facts: &[Fact]) -> Option<L
     ))
 }
 
-/// The sentence that two servers lead at once, in different terms. `None` unless the run's last
-/// leader is elected while its predecessor still leads.
-pub(super) fn two_leaders(player: &dyn Player) -> Option<LocalizedText> {
+/// Adds to the last election that its winner's predecessor still leads, in an earlier term.
+pub(super) fn add_stale_leader(player: &dyn Player, facts: &mut [Fact]) {
     let mut leaders = player.role_spans().iter().filter(|span| span.role.style.has_crown());
-    let (new, old) = (leaders.next_back()?, leaders.next_back()?);
-    let (new_term, old_term) = (new.role.term?, old.role.term?);
-    if new_term.kind != TermKind::Term || old.to.is_some_and(|to| to.time <= new.from.time) {
-        return None;
+    let (Some(new), Some(old)) = (leaders.next_back(), leaders.next_back()) else { return };
+    if let Some(term) = old.role.term
+        && term.kind == TermKind::Term
+        && old.to.is_none_or(|to| to.time > new.from.time)
+        && let Some(election) =
+            facts.iter_mut().rfind(|it| it.kind == Kind::Leader && it.at == new.from)
+    {
+        let (who, term) = (name(player.cluster(), old.node), term.number);
+        election.details.push(localized!(
+            "{who} still leads too, in the earlier term {term}",
+            "此时 {who} 也仍是领导者，但任期是较早的 {term}"
+        ));
     }
-
-    let (first, second) = (name(player.cluster(), old.node), name(player.cluster(), new.node));
-    let (old_term, new_term) = (old_term.number, new_term.number);
-    Some(localized!(
-        "at one point, {first} and {second} both lead, in terms {old_term} and {new_term}",
-        "{first} 和 {second} 一度同时是领导者，任期分别为 {old_term} 和 {new_term}"
-    ))
 }
 
 /// That the last write is in the log of a leader that took over after all requests were answered.

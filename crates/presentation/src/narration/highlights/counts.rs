@@ -44,10 +44,14 @@ pub fn scan_counts(highlights: &mut Highlights, player: &dyn Player) -> bool {
 
 fn of_reaction(player: &dyn Player, reaction: Reaction) -> Highlight {
     let Reaction { at, node, remark, has_caught_up } = reaction;
+    let rank = if remark.kind == RemarkKind::Step { Rank::Step } else { Rank::Outcome };
+    let topic = if has_caught_up { Topic::CaughtUp } else { Topic::Reaction(remark.kind) };
+    if remark.is_sentence {
+        return Highlight { topic, ..Highlight::new(at, rank, remark.text, remark.why) };
+    }
+
     let who = name(player.cluster(), node);
     let title = localized!("{who} {}", "{who} {}", remark.text);
-    let rank = if remark.kind == RemarkKind::Step { Rank::Step } else { Rank::Outcome };
-    let topic = if has_caught_up { Topic::CaughtUp } else { Topic::Reaction };
     let highlight = Highlight::new(at, rank, title, remark.why);
     Highlight { node: Some(node), deed: remark.text, topic, ..highlight }
 }

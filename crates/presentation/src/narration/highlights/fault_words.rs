@@ -60,9 +60,7 @@ fn short_label(player: &dyn Player, fault: &Fault, at: At) -> Option<LocalizedTe
         Fault::Pause { .. } => localized!("pauses", "暂停"),
         Fault::Resume { .. } => localized!("resumes", "继续运行"),
         Fault::Partition { ref side } => {
-            let after = Moment { applied: at.event + 1, time: at.time };
-            let nodes = cut_off(side, &player.groups(&player.picture(after), after));
-            localized!("{} cut off", "{} 被隔离", names(player.cluster(), &nodes))
+            localized!("{} cut off", "{} 被隔离", names(player.cluster(), side))
         }
         Fault::Cut { a, b } => {
             let (a, b) = (name(a), name(b));

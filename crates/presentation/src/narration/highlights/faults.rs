@@ -7,7 +7,7 @@ use splitbrain_sim::fault::{Fault, MessageName};
 use splitbrain_sim::protocol::NodeId;
 use splitbrain_sim::time::Time;
 
-use crate::groups::{Group, cut_off};
+use crate::groups::Group;
 use crate::lanes::At;
 use crate::localized;
 use crate::narration::highlights::leaders::{Suspect, noun};
@@ -48,6 +48,7 @@ impl Highlights {
             outcome.at == last.at
                 && outcome.event.is_some_and(|event| previous_loss(player, event).is_none())
                 && share_highlight(&outcome.fault, &last.fault)
+                && delayed_send(player, outcome) == delayed_send(player, last)
         };
         let alike: Vec<&FaultOutcome> = all.iter().filter(is_alike).collect();
         if alike.iter().any(|outcome| outcome.event > last.event) {
@@ -271,9 +272,8 @@ fn cut_titles(player: &dyn Player, faults: &[&Fault], at: At) -> Titles {
     let groups_after = || player.groups(&player.picture(after), after);
     let (links, is) = match faults {
         [Fault::Partition { side }] => {
-            let nodes = cut_off(side, &groups_after());
-            let who = names(cluster, &nodes);
-            let is = if nodes.len() == 1 { "is" } else { "are" };
+            let who = names(cluster, side);
+            let is = if side.len() == 1 { "is" } else { "are" };
             return Titles(
                 localized!("You cut {} off from the rest", "你把 {} 与其他节点隔开", who),
                 localized!("{} {is} cut off from the rest", "{} 与其他节点断开", who),
@@ -623,4 +623,10 @@ impl Connectivity {
             _ => localized!("More than one group has a {}", "不止一组达到{}", quorum),
         })
     }
+}
+
+/// The event that has sent a delayed message. Messages of several events are no broadcast.
+fn delayed_send(player: &dyn Player, outcome: &FaultOutcome) -> Option<u32> {
+    let Fault::Delay { .. } = outcome.fault else { return None };
+    Some(player.message(player.event_messages(outcome.event?).0?)?.sent_by)
 }

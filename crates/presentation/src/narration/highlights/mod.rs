@@ -84,8 +84,8 @@ pub(crate) enum Topic {
     LateArrival,
     Remark(RemarkKind),
     Refusal(Box<Refusal>),
-    /// A step that has no note, such as sending a lost message again.
-    Reaction,
+    /// What a handler or the observer has explained, or that a lost message is sent again.
+    Reaction(RemarkKind),
     /// A server has every committed entry again.
     CaughtUp,
     Takeover,
