@@ -50,7 +50,7 @@ impl FinalState {
         let picture = player.picture(at);
         let roles = player.roles(at);
         let goal = open_goal(player, at, Lang::En);
-        let lanes = player.clients().lanes().whole(player.clients().kind());
+        let lanes = player.clients().lanes().without_versions_found(player.clients().kind());
         let operations = lanes.operations.iter().filter(|it| it.end == OperationEnd::Open);
         let transactions = lanes.transactions.iter().filter(|it| it.end == OperationEnd::Open);
         // A transaction that others have finished stays open if its coordinator has crashed.

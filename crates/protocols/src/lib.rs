@@ -35,6 +35,8 @@ pub mod register;
 pub mod register_clients;
 pub mod replicated_log;
 pub mod request_phrases;
+mod shared_list;
+mod shared_map;
 mod story_file;
 pub mod swim;
 pub mod view;

@@ -35,7 +35,7 @@ pub fn write(player: &dyn Player, events_max: u32) -> String {
             if event.is_stored { ", :initial true" } else { "" }
         );
     }
-    if player.clients().lanes().whole(player.clients().kind()).omits_keys() {
+    if player.clients().lanes().without_versions_found(player.clients().kind()).omits_keys() {
         text.push_str("; incomplete: only the operations on the first 256 keys are listed\n");
     }
     for violation in violations(player, 0..events_max) {
@@ -49,16 +49,17 @@ pub fn write(player: &dyn Player, events_max: u32) -> String {
 pub fn omission(player: &dyn Player, events_max: u32) -> Option<LocalizedText> {
     let count = player.event_count().min(events_max);
     let recorded = player.script().and_then(|script| script.transactions(count));
-    let cause = if player.clients().lanes().whole(player.clients().kind()).omits_keys() {
-        localized!("clients use more than 256 keys", "客户端使用的键超过 256 个")
-    } else if recorded?.any(|(_, so_far)| so_far.is_truncated) {
-        localized!(
-            "the script records more than a history holds",
-            "脚本记录的内容超出了历史记录的容量"
-        )
-    } else {
-        return None;
-    };
+    let cause =
+        if player.clients().lanes().without_versions_found(player.clients().kind()).omits_keys() {
+            localized!("clients use more than 256 keys", "客户端使用的键超过 256 个")
+        } else if recorded?.any(|(_, so_far)| so_far.is_truncated) {
+            localized!(
+                "the script records more than a history holds",
+                "脚本记录的内容超出了历史记录的容量"
+            )
+        } else {
+            return None;
+        };
     Some(localized!(
         "the history would lack operations, because {}; `splitbrain export history --until TIME` \
          exports that of a shorter run, and `splitbrain export events` every event",

@@ -17,7 +17,7 @@ use splitbrain_sim::protocol::NodeId;
 use splitbrain_sim::time::Time;
 
 use crate::lanes::isolation::ClientTransaction;
-use crate::lanes::requests::{Requests, TimedStep};
+use crate::lanes::requests::{RequestStep, Requests, TimedStep};
 
 /// The kind of clients that a protocol has. It decides which consistency models are checked, and
 /// what an exported history contains.
@@ -155,6 +155,16 @@ impl Lanes {
             Clients::Nodes | Clients::Others => {}
         }
         lanes
+    }
+
+    /// Like [`Lanes::whole`], but no transaction has the versions that it found, which take
+    /// quadratic time to list.
+    pub fn without_versions_found(&self, clients: Clients) -> Lanes {
+        let mut lanes = self.clone();
+        if clients == Clients::Transactors {
+            lanes.steps.retain(|timed| !matches!(timed.step, RequestStep::Found { .. }));
+        }
+        lanes.whole(clients)
     }
 
     /// Whether `operations` lacks those on some keys. An operation's key is one byte, so only the

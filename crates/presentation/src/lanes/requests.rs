@@ -1,6 +1,8 @@
 //! Reconstructs the requests of external clients from the steps that nodes took for them.
 
 use std::collections::BTreeMap;
+use std::fmt;
+use std::sync::Arc;
 
 use splitbrain_judge::operation::Action;
 use splitbrain_judge::session::Access;
@@ -41,7 +43,7 @@ pub enum RequestStep {
     Found {
         request: String,
         key: String,
-        written_by: Vec<String>,
+        written_by: Writers,
     },
     /// The request's write to a key is ordered after all earlier writes to that key.
     Wrote {
@@ -58,6 +60,35 @@ pub enum RequestStep {
     },
     /// The node crashed, so none of its pending requests will get a response.
     Crashed,
+}
+
+/// The names of the requests whose writes a read sees. They are listed on demand, because a
+/// transaction sees all earlier ones, and a list for each would take quadratic memory.
+#[derive(Clone)]
+pub struct Writers(Arc<dyn Fn() -> Vec<String> + Send + Sync>);
+
+impl Writers {
+    pub fn new(list: impl Fn() -> Vec<String> + Send + Sync + 'static) -> Writers {
+        Writers(Arc::new(list))
+    }
+
+    fn names(&self) -> Vec<String> {
+        (self.0)()
+    }
+}
+
+impl PartialEq for Writers {
+    fn eq(&self, other: &Writers) -> bool {
+        Arc::ptr_eq(&self.0, &other.0) || self.names() == other.names()
+    }
+}
+
+impl Eq for Writers {}
+
+impl fmt::Debug for Writers {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        self.names().fmt(f)
+    }
 }
 
 /// The name in `written_by` of [`RequestStep::Found`] that stands for a key's initial value.
@@ -88,14 +119,15 @@ struct Request {
     end: OperationEnd,
     accesses: Vec<KeyAccess>,
     /// For each key that the request read, the names of the requests whose writes it saw.
-    found: BTreeMap<String, Vec<String>>,
+    found: BTreeMap<String, Writers>,
 }
 
 /// All requests of a run.
 #[derive(Default)]
 pub(crate) struct Requests {
     list: Vec<Request>,
-    /// Keys and the names of the requests that wrote them, in order.
+    /// Keys and the names of the requests that wrote them, in order. Of equal ones, the last
+    /// counts.
     writes: Vec<(String, String)>,
     /// The idle sessions, each with its node. A request that arrives while all of its node's
     /// sessions are busy starts a new one.
@@ -121,9 +153,7 @@ impl Requests {
                 }
             }
             RequestStep::Wrote { request, key } => {
-                let write = (key.clone(), request.clone());
-                self.writes.retain(|known| *known != write);
-                self.writes.push(write);
+                self.writes.push((key.clone(), request.clone()));
             }
             RequestStep::Ended { request, outcome } => {
                 if let Some(index) = self.open(request) {
@@ -218,7 +248,7 @@ impl Requests {
             let Some(access) = request.accesses.first() else { continue };
             written += i64::from(access.writes);
             let Ok(key) = u8::try_from(lanes.key(access)) else { continue };
-            let found = request.found.get(&access.key).and_then(|names| names.first());
+            let found = request.found.get(&access.key).and_then(|it| it.names().into_iter().next());
             let action = match found.map(|name| values.get(name.as_str()).copied().flatten()) {
                 _ if access.writes => Action::Write(Some(written)),
                 Some(None) => continue,
@@ -245,7 +275,12 @@ impl Requests {
             writes.map(|access| (access.key.as_str(), request.name.as_deref().unwrap_or_default()))
         });
         let written = self.writes.iter().map(|(key, name)| (key.as_str(), name.as_str()));
-        for (key, name) in written.chain(planned) {
+        let mut last_places: BTreeMap<(&str, &str), i64> = BTreeMap::new();
+        for (write, place) in written.clone().zip(0..) {
+            *last_places.entry(write).or_default() = place;
+        }
+        let written = written.zip(0..).filter(|(write, place)| last_places[write] == *place);
+        for (key, name) in written.map(|(write, _)| write).chain(planned) {
             versions.entry((key, name)).or_insert_with(|| {
                 let latest = latest.entry(key).or_default();
                 *latest += 1;
@@ -256,9 +291,9 @@ impl Requests {
             let name = request.name.as_deref().unwrap_or_default();
             let accesses = request.accesses.iter().map(|access| {
                 let version = |name: &str| versions.get(&(access.key.as_str(), name)).copied();
-                let found = request.found.get(&access.key).map(|names| {
+                let found = request.found.get(&access.key).map(|writers| {
                     let mut found: Vec<i64> =
-                        names.iter().filter_map(|name| version(name)).collect();
+                        writers.names().iter().filter_map(|name| version(name)).collect();
                     found.sort_unstable();
                     found
                 });

@@ -7,7 +7,7 @@ use splitbrain_base::label::Label;
 use splitbrain_judge::operation::Value;
 use splitbrain_judge::session::Access;
 
-pub use crate::register_clients::log::{Entry, ServerId, log_text, value_in};
+pub use crate::register_clients::log::{Entry, Log, ServerId, log_text, value_in};
 use crate::register_clients::log::{answer_text, question_text};
 use crate::register_clients::workload::OperationId;
 use crate::register_clients::{key_name, value_text};
@@ -37,7 +37,7 @@ pub enum Message {
     /// The server's answer, which knows of so many writes of the log.
     Answer { operation: OperationId, access: Access, version: u16 },
     /// The primary's log.
-    Copy { term: u16, log: Vec<Entry> },
+    Copy { term: u16, log: Log },
     /// A backup has so many writes of the primary's log on disk.
     Copied { term: u16, length: u16 },
     /// The primary asks a backup that has not confirmed for long whether it is there.
@@ -111,7 +111,7 @@ pub enum Record {
     /// How often the client has started. Answers to an earlier session are not for a later one.
     Client { starts: u16 },
     /// The newest term that the server has heard of, and its log with the term that it is from.
-    Server { term: u16, log_term: u16, log: Vec<Entry> },
+    Server { term: u16, log_term: u16, log: Log },
     /// The newest term, and the server that was made primary last.
     Monitor { term: u16, primary: ServerId, in_sync: InSync },
 }
@@ -168,7 +168,7 @@ impl Message {
             Message::Ask { access, .. } => Label::new(&question_text(*access)),
             Message::Answer { access, .. } => Label::new(&answer_text(*access)),
             Message::Copy { term, log } => {
-                let log = log_text(log);
+                let log = log_text(log.iter());
                 label!("Copy {log}", "term {term}")
             }
             Message::Copied { term, length } => label!("Copied {length}", "term {term}"),

@@ -319,7 +319,7 @@ impl PhrasedState for PrimaryBackup {
             Record::Empty => Vec::new(),
             Record::Client { starts } => vec![("starts", starts.to_string())],
             Record::Server { term, log, .. } => {
-                vec![("term", term.to_string()), ("log", log_text_in(log, phrases))]
+                vec![("term", term.to_string()), ("log", log_text_in(log.iter(), phrases))]
             }
             Record::Monitor { term, primary, in_sync } => {
                 let mut rows =

@@ -163,7 +163,7 @@ impl Seen {
         let is_apart = |other: &ServerId| {
             let other = server(backup, world, *other);
             other.is_some_and(|other| {
-                other.log_term == primary.term && !primary.log.starts_with(&other.log)
+                other.log_term == primary.term && primary.log.common(&other.log) < other.log.len()
             })
         };
         let apart: Vec<ServerId> = backup.server_ids().filter(is_apart).collect();

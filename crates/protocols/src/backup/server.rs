@@ -8,7 +8,7 @@ use crate::backup::primary::Primary;
 use crate::backup::{
     Entry, InSync, Message, Note, PrimaryBackup, Progress, Reads, Record, ServerId, Timer, value_in,
 };
-use crate::register_clients::log::log_text_in;
+use crate::register_clients::log::{Log, log_text_in};
 use crate::register_clients::workload::OperationId;
 use crate::view::phrases::Phrases;
 
@@ -18,7 +18,7 @@ pub struct Server {
     pub term: u16,
     /// The term of the primary that the log is from.
     pub log_term: u16,
-    pub log: Vec<Entry>,
+    pub log: Log,
     /// What the server keeps while it is the primary.
     pub primary: Option<Primary>,
     /// The primary of its term, once it has sent its log.
@@ -46,7 +46,7 @@ impl Server {
     ) -> Server {
         let (term, log_term, log) = match disk {
             Record::Server { term, log_term, log } => (*term, *log_term, log.clone()),
-            _ => (1, 1, Vec::new()),
+            _ => (1, 1, Log::default()),
         };
         let is_first = *disk == Record::Empty && backup.server_of(me) == ServerId(0);
         let primary = is_first.then(|| Primary::first(backup, fx));
@@ -177,7 +177,7 @@ impl Server {
                 self.questions.push(question);
                 continue;
             }
-            let found = value_in(&self.log[..usize::from(version)], access.key);
+            let found = value_in(&self.log, version.into(), access.key);
             let action = if is_read { Action::Read(found) } else { access.action };
             let access = Access { action, ..access };
             fx.send(client, Message::Answer { operation, access, version });
@@ -193,7 +193,7 @@ impl Server {
         backup: &PrimaryBackup,
         from: NodeId,
         term: u16,
-        log: &[Entry],
+        log: &Log,
         fx: &mut Effects<PrimaryBackup>,
     ) {
         let is_over = term < self.term;
@@ -208,11 +208,11 @@ impl Server {
         }
         let is_new = is_over || term > self.log_term || log.len() > self.log.len();
         if is_new {
-            let common = self.log.iter().zip(log).take_while(|(own, other)| own == other).count();
-            for entry in self.log[common..].iter().filter(|entry| !log.contains(entry)) {
+            let differing = self.log.after(self.log.common(log));
+            for entry in differing.filter(|entry| log.iter().all(|other| other != *entry)) {
                 fx.note(Note::Forgets { key: entry.key, value: entry.value });
             }
-            self.log = log.to_vec();
+            self.log = log.clone();
             self.log_term = self.log_term.max(term);
             self.store(fx);
         }
@@ -291,7 +291,7 @@ impl Server {
 
     pub(crate) fn rows_in(&self, backup: &PrimaryBackup, phrases: Phrases) -> StateRows {
         let mut rows =
-            vec![("term", self.term.to_string()), ("log", log_text_in(&self.log, phrases))];
+            vec![("term", self.term.to_string()), ("log", log_text_in(self.log.iter(), phrases))];
         if let Some(primary) = &self.primary {
             rows.extend(primary.rows_in(backup, phrases));
         }

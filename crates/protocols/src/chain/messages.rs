@@ -6,7 +6,7 @@ use splitbrain_judge::operation::Value;
 use splitbrain_judge::session::Access;
 use splitbrain_sim::protocol::NodeId;
 
-pub use crate::register_clients::log::{Entry, ServerId, log_text, value_in};
+pub use crate::register_clients::log::{Entry, Log, ServerId, log_text, value_in};
 use crate::register_clients::log::{answer_text, question_text};
 use crate::register_clients::workload::OperationId;
 use crate::register_clients::{key_name, value_text};
@@ -111,7 +111,7 @@ pub enum Record {
     Client { starts: u16 },
     /// The updates of a server, whether it has a place in the chain as far as it knows, and the
     /// version of that chain.
-    Server { history: Vec<Entry>, is_ready: bool, version: u16 },
+    Server { history: Log, is_ready: bool, version: u16 },
     /// The chain, the server that is told of it first, and the newest one if it is not ready.
     Master { chain: Chain, told_first: Option<ServerId>, joins: Option<ServerId> },
 }
@@ -176,7 +176,7 @@ impl fmt::Display for Message {
         match self {
             Message::Ask { access, .. } => f.write_str(&question_text(*access)),
             Message::Answer { access, .. } => f.write_str(&answer_text(*access)),
-            Message::Pass { sent, .. } => write!(f, "Pass {}", log_text(sent)),
+            Message::Pass { sent, .. } => write!(f, "Pass {}", log_text(sent.iter())),
             Message::Ack { length, .. } => write!(f, "Ack {length}"),
             Message::Check(question) => write!(f, "Check {}", key_name(question.access.key)),
             Message::Committed { length, .. } => write!(f, "Committed {length}"),

@@ -285,7 +285,10 @@ impl PhrasedState for ChainReplication {
             Record::Empty => Vec::new(),
             Record::Client { starts } => vec![("starts", starts.to_string())],
             Record::Server { history, version, .. } => {
-                vec![("history", log_text_in(history, phrases)), ("version", version.to_string())]
+                vec![
+                    ("history", log_text_in(history.iter(), phrases)),
+                    ("version", version.to_string()),
+                ]
             }
             Record::Master { chain, .. } => vec![("chain", chain.to_string())],
         }

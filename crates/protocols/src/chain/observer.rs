@@ -117,7 +117,8 @@ impl Seen {
             let ((predecessor, before), (id, server)) = (members[place - 1], members[place]);
             let agreed = if self.apart.contains(&id) { None } else { judged.get(place) };
             let agreed = agreed.map_or(0, |(_, length)| *length);
-            if !before.history[agreed..].starts_with(&server.history[agreed..]) {
+            if !before.history.range(agreed..server.history.len()).eq(server.history.after(agreed))
+            {
                 apart.push((predecessor, id));
             }
         }

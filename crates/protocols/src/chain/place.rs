@@ -5,6 +5,7 @@ use splitbrain_sim::time::Span;
 
 use crate::chain::server::{HEARTBEAT_US, Server};
 use crate::chain::{Chain, ChainReplication, Message, Note, Timer};
+use crate::register_clients::log::Log;
 
 impl Server {
     /// Rule 3: the master has changed the chain. Its version is on disk before the server acts on
@@ -78,7 +79,7 @@ impl Server {
     ) {
         self.predecessor_since = self.chain.version;
         if !self.is_ready {
-            self.history.clear();
+            self.history = Log::default();
             self.acknowledged = 0;
         }
         self.say_how_far(protocol, fx);

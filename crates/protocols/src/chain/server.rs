@@ -9,7 +9,7 @@ use crate::chain::{
     Chain, ChainReplication, Entry, Message, Note, Question, Reads, Record, ServerId, Timer,
     value_in,
 };
-use crate::register_clients::log::log_text_in;
+use crate::register_clients::log::{Log, log_text_in};
 use crate::view::phrases::Phrases;
 
 pub const HEARTBEAT_US: u64 = 80_000;
@@ -29,7 +29,7 @@ pub struct Server {
     pub(super) predecessor_since: u16,
     pub(super) successor_since: u16,
     /// All updates in their order.
-    pub history: Vec<Entry>,
+    pub history: Log,
     /// The updates that the tail has, as far as the server knows. The others are `Sent`.
     pub acknowledged: u16,
     /// The updates that its successor surely has.
@@ -54,7 +54,7 @@ impl Server {
     ) -> Server {
         let (history, is_ready, version) = match disk {
             Record::Server { history, is_ready, version } => (history.clone(), *is_ready, *version),
-            _ => (Vec::new(), true, protocol.first_chain().version),
+            _ => (Log::default(), true, protocol.first_chain().version),
         };
         let is_first = *disk == Record::Empty;
         let server = Server {
@@ -136,7 +136,7 @@ impl Server {
 
     /// Whether the server has an update of this key that may not be committed.
     pub fn is_dirty(&self, key: u8) -> bool {
-        self.history[usize::from(self.acknowledged)..].iter().any(|entry| entry.key == key)
+        self.history.after(self.acknowledged.into()).any(|entry| entry.key == key)
     }
 
     /// Rule 4: a server answers reads while it has a lease, and everything that was committed.
@@ -177,7 +177,7 @@ impl Server {
     /// Answers with the value after so many updates.
     fn answer_read(&mut self, at: Question, length: u16, fx: &mut Effects<ChainReplication>) {
         let key = at.access.key;
-        let found = value_in(&self.history[..usize::from(length)], key);
+        let found = value_in(&self.history, length.into(), key);
         let access = Access { key, action: Action::Read(found) };
         fx.send(at.client, Message::Answer { operation: at.operation, access });
         self.reads = self.reads.saturating_add(1);
@@ -231,7 +231,7 @@ impl Server {
         let was_ready = std::mem::replace(&mut self.is_ready, true);
         let before = self.history.len();
         for entry in sent {
-            if !self.history.contains(entry) {
+            if !self.history.iter().any(|known| known == entry) {
                 self.history.push(*entry);
             }
         }
@@ -263,7 +263,7 @@ impl Server {
 
     pub(super) fn pass(&self, protocol: &ChainReplication, fx: &mut Effects<ChainReplication>) {
         if let Some(successor) = self.chain.successor(self.id) {
-            let sent = self.history[usize::from(self.passed.min(self.length()))..].to_vec();
+            let sent = self.history.after(self.passed.into()).copied().collect();
             let message = Message::Pass { version: self.chain.version, sent };
             fx.send(protocol.node_of(successor.server), message);
         }
@@ -279,7 +279,7 @@ impl Server {
         let first = usize::from(self.acknowledged);
         self.acknowledged = self.length();
         if answers && !protocol.head_acknowledges {
-            self.history[first..].iter().for_each(|entry| answer_write(entry, fx));
+            self.history.after(first).for_each(|entry| answer_write(entry, fx));
         }
         self.acknowledge(protocol, fx);
     }
@@ -322,7 +322,9 @@ impl Server {
     }
 
     pub(crate) fn rows_in(&self, protocol: &ChainReplication, phrases: Phrases) -> StateRows {
-        let (committed, sent) = self.history.split_at(usize::from(self.acknowledged));
+        let acknowledged = usize::from(self.acknowledged);
+        let (committed, sent) =
+            (self.history.range(0..acknowledged), self.history.after(acknowledged));
         let mut rows = vec![
             ("chain", self.chain.to_string()),
             ("committed", log_text_in(committed, phrases)),

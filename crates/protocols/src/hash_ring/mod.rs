@@ -104,6 +104,7 @@ mod put;
 mod reversioning;
 mod sides;
 mod slots;
+mod stored_writes;
 pub mod stories;
 pub mod table;
 pub mod view;
@@ -122,6 +123,7 @@ use crate::hash_ring::membership::{Delta, Entry, Status};
 pub use crate::hash_ring::messages::*;
 pub use crate::hash_ring::observer::{Finding, Observer};
 pub use crate::hash_ring::params::{Algorithm, ReplicaSeparation, WhenFull};
+use crate::hash_ring::stored_writes::StoredWrites;
 use crate::hash_ring::table::{Placement, PlacementCache};
 use crate::incremental::Uncompared;
 use crate::quorum::Quorum;
@@ -186,7 +188,7 @@ pub struct Record {
     /// 4), and drops the others (rule 6).
     pub held: ArcSet,
     /// The writes of clients on this disk, sorted by key.
-    pub written: Vec<(RequestText, Version)>,
+    pub written: StoredWrites,
 }
 
 /// The latest write of a key at this node, and the nodes that have confirmed that it is on their

@@ -39,6 +39,7 @@ use crate::hash_ring::convergence::{Summary, scanned_goal};
 use crate::hash_ring::journal::{Journal, Observed, Writes};
 use crate::hash_ring::membership::differing;
 use crate::hash_ring::messages::{Answer, Ask, Version, names, quantity};
+use crate::hash_ring::stored_writes::StoredWrites;
 use crate::hash_ring::table::{Placement, RingMember};
 use crate::hash_ring::{Asked, HashRing, State, name};
 use crate::incremental::{Incremental, Uncompared};
@@ -67,7 +68,7 @@ struct Known {
     answers: u32,
     asks: Vec<Watch>,
     held: ArcSet,
-    written: Vec<Write>,
+    written: StoredWrites,
 }
 
 /// A request without an answer yet, and what had been acknowledged when it was made.
@@ -602,7 +603,12 @@ impl Observer {
     }
 
     /// Returns whether the writes on a disk have changed, and adds those it lost to `replaced`.
-    fn look_at_writes(&mut self, id: NodeId, writes: &[Write], replaced: &mut Vec<Write>) -> bool {
+    fn look_at_writes(
+        &mut self,
+        id: NodeId,
+        writes: &StoredWrites,
+        replaced: &mut Vec<Write>,
+    ) -> bool {
         let known = &mut self.nodes[id.index()].written;
         if known == writes {
             return false;
@@ -610,10 +616,10 @@ impl Observer {
 
         // Both lists are sorted, so one pass finds the writes that are gone.
         let mut now = writes.iter().peekable();
-        for old in std::mem::replace(known, writes.to_vec()) {
-            while now.next_if(|write| **write < old).is_some() {}
-            if now.peek() != Some(&&old) {
-                replaced.push(old);
+        for old @ (key, version) in std::mem::replace(known, writes.clone()).iter() {
+            while now.next_if(|write| *write < old).is_some() {}
+            if now.peek() != Some(&old) {
+                replaced.push((*key, *version));
             }
         }
         true
@@ -626,10 +632,7 @@ impl Observer {
         world: &dyn WorldView<HashRing>,
         key: RequestText,
     ) -> Vec<Version> {
-        let held = |id: NodeId| {
-            let writes = &world.node(id).synced.written;
-            Some(writes[writes.binary_search_by_key(&key, |(key, _)| *key).ok()?].1)
-        };
+        let held = |id: NodeId| world.node(id).synced.written.version(key);
         match self.summary.get() {
             Some(summary) => summary.with_writes.iter().copied().filter_map(held).collect(),
             None => (0..ring.count()).map(NodeId).filter_map(held).collect(),

@@ -4,6 +4,7 @@ use splitbrain_sim::protocol::NodeId;
 use splitbrain_sim::request_text::RequestText;
 
 use crate::hash_ring::messages::Version;
+use crate::hash_ring::stored_writes::StoredWrites;
 use crate::hash_ring::{HashRing, State, Written};
 
 impl State {
@@ -28,12 +29,15 @@ impl State {
         if let Err(place) = self.pending.0.binary_search(&key) {
             self.pending.0.insert(place, key);
         }
-        self.copy_writes_to_record();
+        self.record.written.insert(key, version);
         true
     }
 
     pub(super) fn copy_writes_to_record(&mut self) {
-        self.record.written = self.written.iter().map(|write| (write.key, write.version)).collect();
+        self.record.written = StoredWrites::default();
+        for write in &self.written {
+            self.record.written.insert(write.key, write.version);
+        }
     }
 
     /// Returns the version of `key` at this node, or `None` if it has no client's write of the key.

@@ -43,7 +43,6 @@ mod recovered;
 mod replica;
 mod requests;
 mod retransmission;
-mod shared_map;
 pub mod stories;
 pub mod view;
 mod view_change;

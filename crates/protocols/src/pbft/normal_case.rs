@@ -26,7 +26,7 @@ impl Replica {
             self.early.insert(signed);
             return;
         }
-        match self.slots.get((view, sequence)).and_then(Slot::proposal) {
+        match self.slots.get(&(view, sequence)).and_then(Slot::proposal) {
             Some(accepted) if accepted == signed.body => return,
             Some(_) if pbft.rules.accepts_once => {
                 return fx.note(Note::RejectsConflict { sequence });
@@ -109,7 +109,7 @@ impl Replica {
     /// If the slot has just become prepared, stores its certificate and the replica's own
     /// `Commit`, and returns the certificate.
     pub(super) fn log_certificate(&mut self, pbft: &Pbft, key: (u32, u32)) -> Option<&Certificate> {
-        let slot = self.slots.get_mut(key).filter(|slot| !slot.is_prepared)?;
+        let slot = self.slots.get_mut(&key).filter(|slot| !slot.is_prepared)?;
         let (pre_prepare, needed) = (slot.pre_prepare?, pbft.quorum() - 1);
         let prepares: Vec<_> = slot.matching(&slot.prepares).take(needed).collect();
         if prepares.len() < needed {
@@ -118,7 +118,7 @@ impl Replica {
         slot.is_prepared = true;
         count(pbft, &mut slot.commits, Signed::new(self.id, pre_prepare.body));
         self.certificates.insert(key.1, Certificate { pre_prepare, prepares });
-        self.certificates.get(key.1)
+        self.certificates.get(&key.1)
     }
 }
 

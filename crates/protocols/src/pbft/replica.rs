@@ -8,10 +8,10 @@ use splitbrain_sim::signed::Signed;
 
 use crate::pbft::messages::proposals_text;
 use crate::pbft::normal_case::count;
-use crate::pbft::shared_map::SharedMap;
 use crate::pbft::{Certificate, Digest, Message, NewView, Pbft, Proposal, Shared, ViewChange};
 use crate::register_clients::workload::OperationId;
 use crate::replicated_log::{Command, Log, Machine};
+use crate::shared_map::SharedMap;
 use crate::view::phrases::Phrases;
 
 /// The disk of a node.
@@ -122,7 +122,7 @@ impl Replica {
             let Proposal { view, sequence, .. } = vote.body;
             if vote.by == pbft.primary(view) {
                 self.log_pre_prepare(pbft, vote);
-            } else if let Some(slot) = self.slots.get_mut((view, sequence)) {
+            } else if let Some(slot) = self.slots.get_mut(&(view, sequence)) {
                 count(pbft, &mut slot.prepares, vote);
                 self.log_certificate(pbft, (view, sequence));
             }

@@ -72,7 +72,7 @@ impl Replica {
 
     /// Executes the committed requests that are next in order.
     pub(super) fn execute(&mut self, pbft: &Pbft, fx: &mut Effects<Pbft>) {
-        while let Some(slot) = self.slots.get((self.view(), self.executed.length() + 1))
+        while let Some(slot) = self.slots.get(&(self.view(), self.executed.length() + 1))
             && slot.is_committed(pbft)
             && let Some(Proposal { sequence, digest, .. }) = slot.proposal()
         {

@@ -10,6 +10,7 @@ use splitbrain_sim::protocol::NodeId;
 
 use crate::register_clients::workload::{OperationId, Workload};
 use crate::register_clients::{key_name, value_text};
+use crate::shared_list::SharedList;
 use crate::view::phrases::Phrases;
 
 /// A server by its number among the servers, from 0.
@@ -25,27 +26,33 @@ pub struct Entry {
     pub value: Value,
 }
 
-/// The value of a key after these writes.
-pub fn value_in(log: &[Entry], key: u8) -> Value {
-    log.iter().rev().find(|entry| entry.key == key).and_then(|entry| entry.value)
+/// The writes at a server, in their order.
+pub type Log = SharedList<Entry>;
+
+/// The value of a key after the first `length` writes.
+pub fn value_in(log: &Log, length: usize, key: u8) -> Value {
+    log.range(0..length).rfind(|entry| entry.key == key).and_then(|entry| entry.value)
 }
 
 /// Each key with the value that the log gives it, sorted.
-pub fn latest(log: &[Entry]) -> Vec<(u8, Value)> {
-    let mut keys: Vec<u8> = log.iter().map(|entry| entry.key).collect();
-    keys.sort_unstable();
-    keys.dedup();
-    keys.into_iter().map(|key| (key, value_in(log, key))).collect()
+pub fn latest(log: &Log) -> Vec<(u8, Value)> {
+    let mut values: Vec<(u8, Value)> = Vec::new();
+    for entry in log.iter().rev() {
+        if let Err(place) = values.binary_search_by_key(&entry.key, |(key, _)| *key) {
+            values.insert(place, (entry.key, entry.value));
+        }
+    }
+    values
 }
 
 /// A log as people read it: `x=1 y=2`.
-pub fn log_text(log: &[Entry]) -> String {
+pub fn log_text<'a>(log: impl Iterator<Item = &'a Entry>) -> String {
     log_text_in(log, Phrases::ENGLISH)
 }
 
-pub(crate) fn log_text_in(log: &[Entry], phrases: Phrases) -> String {
-    let entries = log.iter().map(Entry::to_string);
-    if log.is_empty() { phrases.word("empty") } else { entries.collect::<Vec<_>>().join(" ") }
+pub(crate) fn log_text_in<'a>(log: impl Iterator<Item = &'a Entry>, phrases: Phrases) -> String {
+    let entries = Vec::from_iter(log.map(Entry::to_string));
+    if entries.is_empty() { phrases.word("empty") } else { entries.join(" ") }
 }
 
 /// What a client asks a server.
@@ -86,7 +93,7 @@ impl Acknowledged {
 
     /// Like [`Acknowledged::newly_lost`], for a log that has lost nothing since its last check.
     /// Only the write that is `new` since then can be missing.
-    pub(crate) fn lost_if_new(&mut self, new: Option<Entry>, log: &[Entry]) -> Vec<Entry> {
+    pub(crate) fn lost_if_new(&mut self, new: Option<Entry>, log: &Log) -> Vec<Entry> {
         let missing = new.filter(|write| !log.iter().rev().any(|entry| entry == write));
         // It may have been reported as missing from another log.
         let is_first = |write: &Entry| self.writes.insert(*write, true) != Some(true);
@@ -94,7 +101,7 @@ impl Acknowledged {
     }
 
     /// Returns the writes that are missing from a log, each only once in a run.
-    pub(crate) fn newly_lost(&mut self, log: &[Entry]) -> Vec<Entry> {
+    pub(crate) fn newly_lost(&mut self, log: &Log) -> Vec<Entry> {
         let mut is_logged = vec![false; self.writes.len()];
         for index in log.iter().filter_map(|entry| self.writes.find_index(entry).ok()) {
             is_logged[index] = true;

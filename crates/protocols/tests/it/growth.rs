@@ -20,15 +20,9 @@ const QUADRATIC_GROWTH_MAX: usize = 120;
 /// With a request every 100 ms, runs of these lengths have 30 and 300.
 const LENGTHS_MS: [u32; 2] = [3_400, 31_000];
 
-/// What is quadratic, and why. `docs/performance.md` says the same. The disks that are copied are
-/// `Vec`s in public types, so they can't share their records without a break of the library.
-const QUADRATIC: [(&str, &str); 4] = [
-    (
-        "commit threephase paxoscommit",
-        "each write copies the whole log, and each read lists all earlier writers",
-    ),
-    ("ring chain", "each write copies all that is on the node's disk"),
-    ("backup", "the primary sends its whole log for each write"),
+/// What is quadratic, and why. `docs/performance.md` says the same.
+const QUADRATIC: [(&str, &str); 2] = [
+    ("ring chain backup", "the text of each write to a disk lists all that is on it"),
     (
         "own isolation locking percolator hybrid spanner broadcast sequencer crdt opcounter kafka \
          consumer outbox saga snapshot consistency own.lease own.lamport own.late own.quorum \
@@ -148,7 +142,10 @@ mod thorough {
             let is_listed = QUADRATIC.iter().any(|(all, _)| all.split(' ').any(|it| it == name));
             let most = if is_listed { QUADRATIC_GROWTH_MAX } else { GROWTH_MAX };
             let (short, long) = (costs(&short), costs(&long));
-            if short.iter().zip(long).any(|(short, long)| long > most * short) {
+            // Only what a script keeps may grow faster. A built-in protocol's texts are not kept.
+            let most_held = if short[2] == 0 { GROWTH_MAX } else { most };
+            let grows_more = short.iter().zip(long).any(|(short, long)| long > most * short);
+            if grows_more || long[0] > most_held * short[0] {
                 wrong.push(format!("{name}: {short:?} became {long:?}"));
             }
             measured += 1;

@@ -104,6 +104,7 @@ fn ends_in_success(player: &dyn Player, from: Time) -> bool {
 
 /// Whether the latest transaction has failed, which its completion does not show.
 fn is_aborted(player: &dyn Player) -> bool {
-    let transactions = player.clients().lanes().whole(player.clients().kind()).transactions;
+    let transactions =
+        player.clients().lanes().without_versions_found(player.clients().kind()).transactions;
     transactions.last().is_some_and(|it| matches!(it.end, OperationEnd::Failed(_)))
 }

@@ -36,10 +36,13 @@ pub(super) struct Cursor<P: Protocol> {
 impl<P: Protocol> Cursor<P> {
     /// Creates a cursor at a snapshot, given as a number of events and the simulation after them.
     pub(super) fn at((applied, sim): &(u32, Simulation<P>)) -> Cursor<P> {
+        // Only the run as a whole needs a hash, which is most of the work of replaying a write.
+        let mut sim = sim.clone();
+        sim.hash = None;
         Cursor {
             applied: *applied,
-            sim: sim.clone(),
             before: sim.world.clone(),
+            sim,
             stale_nodes: Vec::new(),
             has_stale_cuts: false,
             bookmark: None,

@@ -357,7 +357,7 @@ impl<P: Protocol> Run<P> {
     }
 
     /// Calls `look` with the simulation after `applied` events and with the world before the last
-    /// of them.
+    /// of them. That simulation has no hash; see [`Run::latest`].
     pub fn with_state_at<T>(
         &self,
         applied: u32,

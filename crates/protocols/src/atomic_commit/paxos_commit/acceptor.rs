@@ -9,6 +9,7 @@ use splitbrain_sim::time::Span;
 use crate::atomic_commit::paxos_commit::{
     BALLOT_US, Message, PaxosCommit, Proposal, TURN_US, Timer, VOTES_US,
 };
+use crate::atomic_commit::shared::by_id::ById;
 use crate::atomic_commit::shared::log::{Kind, Log, Record};
 use crate::atomic_commit::shared::transaction::{Id, Members, Transaction};
 use crate::atomic_commit::shared::{
@@ -21,7 +22,7 @@ use crate::view::phrases::Phrases;
 pub struct Acceptor {
     pub log: Log,
     issued: u32,
-    pub cases: LiteMap<Id, Case>,
+    pub cases: ById<Case>,
     /// The transactions that this node began as coordinator, and whose clients it has yet to
     /// answer. Sorted.
     owed: Vec<Id>,
@@ -92,12 +93,12 @@ impl Acceptor {
         fx: &mut Effects<PaxosCommit>,
     ) -> Acceptor {
         let mut acceptor =
-            Acceptor { log: disk.clone(), issued: 0, cases: LiteMap::new(), owed: Vec::new() };
+            Acceptor { log: disk.clone(), issued: 0, cases: ById::default(), owed: Vec::new() };
         if config.roles.is_coordinator(me) {
             acceptor.log.starts += 1;
             fx.write_forced(acceptor.log.clone());
         }
-        for record in &disk.records {
+        for record in disk.records.iter() {
             let case = acceptor.case(record.transaction);
             match record.kind {
                 Kind::Promised(ballot) => {
@@ -114,7 +115,7 @@ impl Acceptor {
     }
 
     fn case(&mut self, transaction: Transaction) -> &mut Case {
-        self.cases.entry(transaction.id).or_insert_with(|| Case::new(transaction))
+        self.cases.get_or_insert_with(transaction.id, || Case::new(transaction))
     }
 
     pub fn outcome(&self, id: Id) -> Option<Outcome> {

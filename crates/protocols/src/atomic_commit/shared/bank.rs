@@ -1,11 +1,11 @@
 //! A participant's bank: accounts, strict two-phase locks, and a write-ahead log.
 
-use litemap::LiteMap;
 use splitbrain_sim::params::ParamValues;
 use splitbrain_sim::protocol::{Effects, StateRows};
 use splitbrain_sim::time::Span;
 
 use crate::atomic_commit::shared::log::{Kind, Log, Record};
+use crate::atomic_commit::shared::parts::Parts;
 use crate::atomic_commit::shared::transaction::{Account, Id, Members, Operation, Transaction};
 use crate::atomic_commit::shared::{CommitProtocol, Note, Outcome, Vote};
 use crate::view::phrases::Phrases;
@@ -48,7 +48,7 @@ pub struct Bank {
     pub log: Log,
     /// The balances in the order of the accounts' letters.
     pub balances: Vec<i64>,
-    pub parts: LiteMap<Id, Part>,
+    pub parts: Parts,
 }
 
 /// A transaction at one participant.
@@ -88,17 +88,19 @@ impl Bank {
     /// Rebuilds the bank from the log alone; `at` is the participant's index.
     pub fn replay(accounts: u16, at: u16, disk: &Log) -> Bank {
         let balances = vec![OPENING_BALANCE; accounts as usize];
-        let mut bank = Bank { log: Log::default(), balances, parts: LiteMap::new() };
+        let mut bank = Bank { log: Log::default(), balances, parts: Parts::default() };
         bank.catch_up(at, disk);
         bank
     }
 
     /// Replays the records that `disk` has beyond the bank's own log, with which it must begin.
     pub(super) fn catch_up(&mut self, at: u16, disk: &Log) {
-        let new = disk.records.get(self.log.records.len()..).unwrap_or_default();
+        let known = self.log.records.len();
         self.log.starts = disk.starts;
-        self.log.records.extend_from_slice(new);
-        for record in new {
+        if disk.records.len() > known {
+            self.log.records = disk.records.clone();
+        }
+        for record in disk.records.after(known) {
             let phase = match record.kind {
                 Kind::Decision(Outcome::Commit) => {
                     self.apply(at, &record.transaction);
@@ -137,12 +139,12 @@ impl Bank {
     }
 
     pub fn in_doubt(&self) -> impl Iterator<Item = &Part> {
-        self.parts.values().filter(|part| part.phase.is_in_doubt())
+        self.parts.open().filter(|part| part.phase.is_in_doubt())
     }
 
     /// The waiting transactions, oldest first.
     pub fn waiting(&self) -> Vec<Transaction> {
-        let waiting = self.parts.values().filter(|part| part.phase == Phase::Waiting);
+        let waiting = self.parts.open().filter(|part| part.phase == Phase::Waiting);
         waiting.map(|part| part.transaction).collect()
     }
 

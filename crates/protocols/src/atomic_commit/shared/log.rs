@@ -3,9 +3,9 @@
 
 use std::fmt;
 
-use litemap::LiteMap;
 use splitbrain_sim::protocol::{Effects, StateRows};
 
+use crate::atomic_commit::shared::records::Records;
 use crate::atomic_commit::shared::transaction::{Id, Members, Transaction};
 use crate::atomic_commit::shared::{AcceptorIndex, Ballot, CommitProtocol, Outcome, Values};
 use crate::paxos_acceptor::Proposal;
@@ -60,7 +60,7 @@ pub struct Record {
 pub struct Log {
     /// The number of times that this coordinator has started, which is part of its transaction ids.
     pub starts: u32,
-    pub records: Vec<Record>,
+    pub records: Records,
 }
 
 /// The most records that a log's text shows. Earlier ones are only counted.
@@ -79,38 +79,40 @@ impl Log {
 
     /// The transactions in the order of their first records.
     pub fn transactions(&self) -> Vec<Transaction> {
-        let mut transactions: Vec<Transaction> = Vec::new();
-        for record in &self.records {
-            if !transactions.contains(&record.transaction) {
-                transactions.push(record.transaction);
-            }
-        }
-        transactions
+        let is_first = |(index, record): &(usize, &Record)| {
+            let span = self.records.span(record.transaction.id).unwrap_or_default();
+            self.records.range(span.start..*index).all(|it| it.transaction != record.transaction)
+        };
+        self.records.iter().enumerate().filter(is_first).map(|(_, it)| it.transaction).collect()
     }
 
     /// Returns the records of one transaction, oldest first.
-    pub fn of(&self, id: Id) -> impl Iterator<Item = &Record> {
-        self.records.iter().filter(move |record| record.transaction.id == id)
+    pub fn of(&self, id: Id) -> impl DoubleEndedIterator<Item = &Record> {
+        let span = self.records.span(id).unwrap_or_default();
+        self.records.range(span).filter(move |record| record.transaction.id == id)
     }
 
     /// The latest record of a transaction.
     pub(crate) fn latest(&self, id: Id) -> Option<&Record> {
-        self.records.iter().rfind(|record| record.transaction.id == id)
+        self.of(id).next_back()
     }
 
     /// Returns the distinct kinds among the latest records of all transactions.
     pub(super) fn latest_kinds(&self) -> Vec<Kind> {
-        let mut latest = LiteMap::<Id, Kind>::new();
-        for record in &self.records {
-            latest.insert(record.transaction.id, record.kind);
-        }
         let mut kinds = Vec::new();
-        for kind in latest.values() {
+        for Record { kind, .. } in self.records.latest_of_each() {
             if !kinds.contains(kind) {
                 kinds.push(*kind);
             }
         }
         kinds
+    }
+
+    /// The log without its first `count` records.
+    pub(super) fn after(&self, count: usize) -> Log {
+        let mut log = Log { starts: self.starts, ..Log::default() };
+        self.records.after(count).for_each(|record| log.records.push(*record));
+        log
     }
 
     pub(crate) fn rows_in(&self, phrases: Phrases) -> StateRows {
@@ -132,7 +134,7 @@ impl Log {
         if earlier > 0 {
             text.push_str(&phrases.fill("{} earlier …", &[&earlier]));
         }
-        for record in &self.records[earlier..] {
+        for record in self.records.after(earlier) {
             if !text.is_empty() {
                 text.push_str(" · ");
             }

@@ -3,9 +3,12 @@
 //! its own way of reaching the decision.
 
 pub(crate) mod bank;
+pub(super) mod by_id;
 pub mod log;
 mod notes;
 mod observer;
+mod parts;
+mod records;
 pub(crate) mod sentence;
 mod summary;
 pub(crate) mod transaction;
@@ -89,7 +92,7 @@ macro_rules! commit_protocol_items {
         /// Returns an empty log to replace a lost disk. It keeps the count of starts, so that a
         /// coordinator does not reuse transaction ids.
         fn replacement_disk(&self, _: NodeId, lost: &Log) -> Log {
-            Log { starts: lost.starts, records: Vec::new() }
+            Log { starts: lost.starts, ..Log::default() }
         }
 
         fn disk(&self, me: NodeId, disk: &Log) -> StateRows {

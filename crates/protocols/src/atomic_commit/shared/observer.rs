@@ -273,7 +273,7 @@ impl Observer {
             return Cow::from(&summary.banks[usize::from(config.roles().index(node))].open);
         }
         let bank = present(config, world, node);
-        bank.parts.values().filter(|part| part.phase.is_open()).cloned().collect()
+        bank.parts.open().cloned().collect()
     }
 
     /// The kinds of the transactions' latest records on the disk of a coordinator that is down.
@@ -378,8 +378,9 @@ impl Observer {
         found: &mut Found,
     ) {
         let who = config.who(node);
-        let new = told(world, node).records.get(*judged..).unwrap_or_default();
-        *judged += new.len();
+        let records = &told(world, node).records;
+        let new = records.after(*judged);
+        *judged = records.len().max(*judged);
         for record in new {
             let Kind::Decision(outcome) = record.kind else { continue };
             let transaction = record.transaction;
@@ -561,7 +562,7 @@ impl Observer {
         decided.find_map(|(id, fate)| {
             let committed = fate.committed.iter().find(is_honest)?;
             let part = views[committed as usize].parts.get(id)?;
-            let knows = |at: &u16| views[*at as usize].parts.contains_key(id);
+            let knows = |at: &u16| views[*at as usize].parts.get(id).is_some();
             let missing =
                 part.transaction.members().iter().filter(is_honest).find(|at| !knows(at))?;
             Some(Finding::HalfDone { id: *id, committed: who(committed), missing: who(missing) })
@@ -571,7 +572,7 @@ impl Observer {
 
 /// The place of the prepare record in the log, which says who was prepared first.
 fn prepared_at(bank: &Bank, id: Id) -> Option<usize> {
-    bank.log.records.iter().position(|record| record.transaction.id == id)
+    bank.log.records.span(id).map(|span| span.start)
 }
 
 fn ends(who: Who, id: Id, outcome: Outcome) -> Observation<Finding> {

@@ -66,7 +66,7 @@ impl BankSummary {
         for id in new.take(parts.len().saturating_sub(self.known.len())) {
             insert(&mut self.unsettled, id);
         }
-        unsynced(&at).iter().for_each(|record| self.unsettle(record.transaction.id));
+        unsynced(&at).for_each(|record| self.unsettle(record.transaction.id));
     }
 
     pub(super) fn unsettle(&mut self, id: Id) {
@@ -87,7 +87,7 @@ impl BankSummary {
             let Some(part) = parts.get(id) else { return was_prepared(*id) };
             insert(&mut self.known, *id);
             self.open.extend(part.phase.is_open().then(|| part.clone()));
-            part.phase.is_open() || unsynced(&at).iter().any(|record| record.transaction.id == *id)
+            part.phase.is_open() || unsynced(&at).any(|record| record.transaction.id == *id)
         });
     }
 
@@ -105,9 +105,9 @@ impl BankSummary {
 }
 
 /// The records of a participant that are not on disk yet.
-fn unsynced<'a, P: CommitProtocol>(at: &ObservedNode<'a, P>) -> &'a [Record] {
-    let bank = at.state.and_then(P::bank);
-    bank.and_then(|bank| bank.log.records.get(at.synced.records.len()..)).unwrap_or_default()
+fn unsynced<'a, P: CommitProtocol>(at: &ObservedNode<'a, P>) -> impl Iterator<Item = &'a Record> {
+    let (bank, synced) = (at.state.and_then(P::bank), at.synced.records.len());
+    bank.into_iter().flat_map(move |bank| bank.log.records.after(synced))
 }
 
 /// Adds an id to a sorted set.

@@ -15,10 +15,8 @@ use crate::atomic_commit::two_phase::{State, TwoPhase};
 pub fn blocked(config: &TwoPhase, world: &dyn WorldView<TwoPhase>) -> Vec<Blocked> {
     let mut list = Vec::new();
     for node in config.roles.participant_ids() {
-        for part in present(config, world, node).parts.values() {
-            if part.phase.is_in_doubt()
-                && !can_learn_decision(config, world, node, &part.transaction)
-            {
+        for part in present(config, world, node).in_doubt() {
+            if !can_learn_decision(config, world, node, &part.transaction) {
                 list.push(Blocked {
                     node,
                     id: part.transaction.id,

@@ -15,7 +15,7 @@ use crate::backup::server::Server;
 use crate::backup::{Acknowledge, Message, PrimaryBackup, Promote, Record, State};
 use crate::quorum::majority;
 use crate::register_clients::Request;
-use crate::register_clients::log::{Entry, ServerId};
+use crate::register_clients::log::{Entry, Log, ServerId};
 use crate::register_clients::roles::Role;
 use crate::register_clients::view::shown::{self as clients, list_writes, value};
 use crate::view::roles::request_payload;
@@ -120,10 +120,10 @@ pub fn marks(backup: &PrimaryBackup, observed: &Observed<PrimaryBackup>) -> Vec<
         _ => None,
     });
     let servers = backup.server_ids().map(|server| backup.node_of(server));
-    let logs: Vec<(NodeId, &[Entry])> = servers
-        .map(|node| match observed.world.node(node).synced {
-            Record::Server { log, .. } => (node, &log[..]),
-            _ => (node, &[][..]),
+    let logs: Vec<(NodeId, &Log)> = servers
+        .filter_map(|node| match observed.world.node(node).synced {
+            Record::Server { log, .. } => Some((node, log)),
+            _ => None,
         })
         .collect();
     if let Some((key, value, primary)) = lost {

@@ -11,7 +11,7 @@ use crate::chain::messages::Chain;
 use crate::chain::observer::Finding;
 use crate::chain::{ChainReplication, Message, Record, State};
 use crate::register_clients::Request;
-use crate::register_clients::log::Entry;
+use crate::register_clients::log::Log;
 use crate::register_clients::roles::Role;
 use crate::register_clients::view::shown::{self as clients, list_writes, value};
 use crate::view::roles::{entries_payload, request_payload};
@@ -66,10 +66,10 @@ fn members(chain: &Chain) -> Cell {
 
 pub fn marks(chain: &ChainReplication, observed: &Observed<ChainReplication>) -> Vec<ShownMark> {
     let servers = chain.server_ids().map(|server| chain.node_of(server));
-    let logs: Vec<(NodeId, &[Entry])> = servers
-        .map(|node| match observed.world.node(node).synced {
-            Record::Server { history, .. } => (node, &history[..]),
-            _ => (node, &[][..]),
+    let logs: Vec<(NodeId, &Log)> = servers
+        .filter_map(|node| match observed.world.node(node).synced {
+            Record::Server { history, .. } => Some((node, history)),
+            _ => None,
         })
         .collect();
     let violation = observed.findings.iter().rev().find_map(|finding| match **finding {

@@ -1,7 +1,7 @@
 //! Puts and gets as reads and writes of clients. Who asks a member is its client.
 
 use splitbrain_presentation::history::Outcome;
-use splitbrain_presentation::lanes::requests::{FIRST, KeyAccess, Reaction, RequestStep};
+use splitbrain_presentation::lanes::requests::{FIRST, KeyAccess, Reaction, RequestStep, Writers};
 
 use crate::hash_ring::{Answer, Ask, HashRing, Request, State, Value, Version, name};
 
@@ -15,10 +15,11 @@ pub fn request_steps(ring: &HashRing, of: &Reaction<HashRing>) -> Vec<RequestSte
         match answer {
             Answer::Stored { ask, .. } => steps.push(ended(ask)),
             Answer::Found { ask, version } => {
+                let value = version.map(|Version { value, .. }| value);
                 steps.push(RequestStep::Found {
                     request: named(ask.value()),
                     key: ask.key.to_string(),
-                    written_by: version.iter().map(|Version { value, .. }| named(*value)).collect(),
+                    written_by: Writers::new(move || Vec::from_iter(value.map(named))),
                 });
                 steps.push(ended(ask));
             }

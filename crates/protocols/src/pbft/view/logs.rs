@@ -114,7 +114,7 @@ fn row<'a>(
     };
     let length = executed.max(replica.last_accepted());
     let digest = |replica: &Replica, index: u32| {
-        let accepted = || Some(replica.slots.get((replica.entered(), index))?.proposal()?.digest);
+        let accepted = || Some(replica.slots.get(&(replica.entered(), index))?.proposal()?.digest);
         replica.executed.get(index).copied().or_else(accepted)
     };
     let is_committed = move |digest: Option<Digest>, index| {

@@ -8,7 +8,7 @@ use splitbrain_judge::session::Session;
 use splitbrain_presentation::shown::{Cell, Place, Shown, ShownMark, Slot, Tint, Tone};
 use splitbrain_sim::protocol::NodeId;
 
-use crate::register_clients::log::Entry;
+use crate::register_clients::log::Log;
 use crate::register_clients::view::doing;
 use crate::register_clients::{key_name, value_text};
 
@@ -30,11 +30,12 @@ pub fn value(key: u8, value: Value) -> LocalizedText {
 pub fn list_writes(
     shown: &mut Shown,
     slot: Slot,
-    log: &[Entry],
+    log: &Log,
     committed: Option<usize>,
     tint: Option<Tint>,
 ) {
-    for (index, entry) in log.iter().enumerate().skip(log.len().saturating_sub(LATEST)) {
+    let first = log.len().saturating_sub(LATEST);
+    for (index, entry) in (first..).zip(log.after(first)) {
         let tone = match committed {
             Some(count) if index < count => Tone::Decided,
             Some(_) => Tone::Pending,
@@ -62,7 +63,7 @@ pub fn wrong_answer(broken: IllegalResponse, items: Vec<(NodeId, Place)>) -> Sho
 /// at that server.
 pub fn lost_write(
     slot: Slot,
-    logs: &[(NodeId, &[Entry])],
+    logs: &[(NodeId, &Log)],
     (key, lost): (u8, Value),
     lacking: NodeId,
 ) -> ShownMark {

@@ -61,12 +61,11 @@ pub fn node(config: &PaxosCommit, me: NodeId, state: Option<&State>, disk: &Log)
 }
 
 fn last_transaction(log: &Log) -> Option<Transaction> {
-    log.records.iter().map(|record| record.transaction).max_by_key(|it| it.id)
+    log.records.latest_of_each().next_back().map(|record| record.transaction)
 }
 
 fn accepted(log: &Log, id: Id) -> Option<Proposal> {
-    let records = log.records.iter().rev().filter(|record| record.transaction.id == id);
-    records.into_iter().find_map(|record| match record.kind {
+    log.of(id).rev().find_map(|record| match record.kind {
         Kind::Accepted(proposal) => Some(proposal),
         _ => None,
     })

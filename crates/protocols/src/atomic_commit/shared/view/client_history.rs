@@ -1,7 +1,7 @@
 //! Transactions as clients see them: the same in every protocol of atomic commitment.
 
 use splitbrain_presentation::history;
-use splitbrain_presentation::lanes::requests::{KeyAccess, Reaction, RequestStep};
+use splitbrain_presentation::lanes::requests::{KeyAccess, Reaction, RequestStep, Writers};
 use splitbrain_sim::request_text::RequestText;
 
 use crate::atomic_commit::shared::transaction::{Id, parse};
@@ -52,9 +52,12 @@ fn carried_out<P: CommitProtocol>(config: &P, of: &Reaction<P>, id: Id) -> Vec<R
     let Some(part) = bank.parts.get(&id) else { return Vec::new() };
     let steps = part.transaction.operations_at(at).into_iter().flat_map(|operation| {
         let (request, key) = (id.to_string(), operation.account.to_string());
-        let changed_by = bank.changes_seen(config.terms(), at, operation.account);
-        let others = changed_by.into_iter().filter(|other| *other != id);
-        let written_by = others.map(|other| other.to_string()).collect();
+        let (bank, terms) = (bank.clone(), config.terms());
+        let written_by = Writers::new(move || {
+            let changed_by = bank.changes_seen(terms, at, operation.account);
+            let others = changed_by.into_iter().filter(|other| *other != id);
+            others.map(|other| other.to_string()).collect()
+        });
         let found = RequestStep::Found { request: request.clone(), key: key.clone(), written_by };
         let wrote = operation.writes().then_some(RequestStep::Wrote { request, key });
         [Some(found), wrote].into_iter().flatten()

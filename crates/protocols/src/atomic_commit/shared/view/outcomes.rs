@@ -27,7 +27,8 @@ pub(crate) fn outcomes<P: CommitProtocol>(
 ) -> Option<LocalizedText> {
     let banks: Vec<Bank> =
         config.roles().participant_ids().map(|id| bank(config, world, id)).collect();
-    let mut ids: Vec<Id> = banks.iter().flat_map(|bank| bank.parts.keys().copied()).collect();
+    let mut ids: Vec<Id> =
+        banks.iter().flat_map(|bank| bank.parts.iter().map(|(id, _)| *id)).collect();
     ids.sort_unstable();
     ids.dedup();
     let texts = ids[ids.len().saturating_sub(NAMED_MAX)..].iter().filter_map(|id| {

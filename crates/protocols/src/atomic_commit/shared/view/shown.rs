@@ -128,7 +128,8 @@ pub(crate) fn participant<P: CommitProtocol>(
         None => &Bank::replay(roles.accounts, at, disk),
     };
     let mut shown = Shown::default();
-    for (id, part) in bank.parts.iter().skip(bank.parts.len().saturating_sub(LATEST)) {
+    let latest = Vec::from_iter(bank.parts.iter().rev().take(LATEST));
+    for (id, part) in latest.into_iter().rev() {
         list(&mut shown, *id, last_record(*id, part.phase).into());
     }
     put_records(&mut shown, bank, has_precommit);
@@ -165,7 +166,7 @@ fn last_record(id: Id, phase: Phase) -> Cell {
 /// Adds the records of the latest transaction, with an empty box for each that is missing.
 fn put_records(shown: &mut Shown, bank: &Bank, has_precommit: bool) {
     let [mut prepare, mut precommit, mut outcome]: [Cell; 3] = Default::default();
-    if let Some((&id, part)) = bank.parts.last() {
+    if let Some((&id, part)) = bank.parts.iter().next_back() {
         for it in bank.log.of(id) {
             match it.kind {
                 Kind::Prepare => prepare = record(id, PREPARED),

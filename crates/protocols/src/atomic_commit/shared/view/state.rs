@@ -5,8 +5,8 @@ use splitbrain_presentation::notation::StatePart;
 use splitbrain_sim::protocol::StateRows;
 
 use crate::atomic_commit::shared::CommitProtocol;
-use crate::atomic_commit::shared::bank::{Bank, Phase};
-use crate::atomic_commit::shared::log::{Log, Record};
+use crate::atomic_commit::shared::bank::Bank;
+use crate::atomic_commit::shared::log::Record;
 use crate::atomic_commit::shared::transaction::Account;
 use crate::atomic_commit::shared::view::labels;
 use crate::atomic_commit::shared::view::text::STATE_LABELS;
@@ -41,8 +41,8 @@ fn in_words<P: CommitProtocol + PhrasedState>(
         }
         StatePart::Disk(_, log) => Some(log.rows_with(phrases, record)),
         StatePart::Write { before, after, .. } => {
-            let records = after.records.get(before.records.len()..)?.to_vec();
-            Some(Log { records, ..after.clone() }.rows_with(phrases, record))
+            let known = before.records.len();
+            (known <= after.records.len()).then(|| after.after(known).rows_with(phrases, record))
         }
         StatePart::Timer(_) => None,
     }
@@ -54,8 +54,7 @@ fn name_accounts(rows: &mut StateRows, bank: &Bank, at: u16, phrases: Phrases, l
         let name = labels::account(Account { at, letter });
         format!("{} {}", name.get(lang), labels::money(*balance).get(lang))
     };
-    let mut holders =
-        bank.parts.values().filter(|it| matches!(it.phase, Phase::Prepared | Phase::Precommitted));
+    let mut holders = bank.in_doubt();
     for (label, value) in rows {
         if *label == "accounts" {
             *value = (0..).zip(&bank.balances).map(balance).collect::<Vec<_>>().join(" · ");

@@ -1,5 +1,5 @@
-//! A sorted map whose copies share what they have in common. A replica keeps something for every
-//! sequence number, and the recording of a run keeps many copies of each replica.
+//! A sorted map whose copies share what they have in common. A node keeps something for every
+//! request, and the recording of a run keeps many copies of each node.
 
 use std::cmp::Ordering;
 use std::fmt::{self, Debug};
@@ -13,7 +13,7 @@ type Block<K, V> = Vec<(K, Arc<V>)>;
 
 /// It compares, hashes and prints like a `BTreeMap`, however its entries are split into blocks.
 #[derive(Clone)]
-pub(super) struct SharedMap<K, V> {
+pub struct SharedMap<K, V> {
     /// In order, and none is empty.
     blocks: Vec<Arc<Block<K, V>>>,
 }
@@ -21,6 +21,10 @@ pub(super) struct SharedMap<K, V> {
 impl<K, V> SharedMap<K, V> {
     pub fn is_empty(&self) -> bool {
         self.blocks.is_empty()
+    }
+
+    pub fn len(&self) -> usize {
+        self.blocks.iter().map(|block| block.len()).sum()
     }
 
     pub fn iter(&self) -> impl DoubleEndedIterator<Item = (&K, &V)> {
@@ -40,13 +44,13 @@ impl<K: Copy + Ord, V: Clone> SharedMap<K, V> {
         (block, entries.binary_search_by_key(&key, |(key, _)| *key))
     }
 
-    pub fn get(&self, key: K) -> Option<&V> {
-        let (block, index) = self.find(key);
+    pub fn get(&self, key: &K) -> Option<&V> {
+        let (block, index) = self.find(*key);
         index.ok().map(|index| &*self.blocks[block][index].1)
     }
 
-    pub fn get_mut(&mut self, key: K) -> Option<&mut V> {
-        let (block, index) = self.find(key);
+    pub fn get_mut(&mut self, key: &K) -> Option<&mut V> {
+        let (block, index) = self.find(*key);
         index.ok().map(|index| self.value_mut(block, index))
     }
 
@@ -120,7 +124,8 @@ impl<K: Debug, V: Debug> Debug for SharedMap<K, V> {
 
 impl<K: Eq, V: Eq> PartialEq for SharedMap<K, V> {
     fn eq(&self, other: &Self) -> bool {
-        self.iter().eq(other.iter())
+        // What is shared compares in one step.
+        self.blocks == other.blocks || self.iter().eq(other.iter())
     }
 }
 
@@ -140,7 +145,7 @@ impl<K: Ord, V: Ord> Ord for SharedMap<K, V> {
 
 impl<K: Hash, V: Hash> Hash for SharedMap<K, V> {
     fn hash<H: Hasher>(&self, hasher: &mut H) {
-        hasher.write_usize(self.blocks.iter().map(|block| block.len()).sum());
+        hasher.write_usize(self.len());
         self.iter().for_each(|entry| entry.hash(hasher));
     }
 }
@@ -172,7 +177,7 @@ mod tests {
                 *model.entry(key).or_insert(7) += 1;
             }
             let probe = chance.between(0, 501);
-            assert_eq!(map.get(probe), model.get(&probe));
+            assert_eq!(map.get(&probe), model.get(&probe));
             let last = probe + chance.between(0, 150);
             assert!(map.range(probe, last).rev().eq(model.range(probe..=last).rev()));
             copies.extend((step % 100 == 0).then(|| (map.clone(), model.clone())));
