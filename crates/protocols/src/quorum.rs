@@ -25,14 +25,16 @@ impl Quorum {
     /// The parameter `key` of a protocol whose parameter `n` gives it a group of so many `members`.
     pub(crate) fn from_param(
         values: ParamValues,
-        key: &str,
+        key: &'static str,
         group: u16,
         members: &str,
     ) -> Result<Quorum, ParamError> {
         let found = values.get(key);
         let fits = Quorum::parse(found).filter(|quorum| quorum.size(group) <= group);
-        fits.ok_or_else(|| ParamError::Together {
-            message: format!("{key} is {found}, but n gives only {group} {members}"),
+        fits.ok_or_else(|| ParamError::Text {
+            key,
+            en: format!("{key} is {found}, but n gives only {group} {members}"),
+            zh: format!("{key} 为 {found}，但 n 只给出 {group} 个节点"),
         })
     }
 

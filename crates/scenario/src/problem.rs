@@ -4,8 +4,9 @@ use std::fmt;
 
 use splitbrain_base::lang::{LocalizedText, StaticText};
 use splitbrain_base::localized;
-use splitbrain_sim::params::ParamError;
+use splitbrain_sim::params::{ParamError, ParamKind};
 use splitbrain_sim::protocol::NodeId;
+use splitbrain_sim::time::Time;
 use splitbrain_sim::world::network::Link;
 
 use crate::validate::{TEXT_LEN_MAX, TWINS_MAX};
@@ -154,6 +155,12 @@ pub fn say_param(error: &ParamError) -> LocalizedText {
             LocalizedText::new(en, format!("未知参数“{key}”（已知：{}）", known.join("、")))
         }
         ParamError::Value { key, found, expected } => {
+            let expected = match expected {
+                ParamKind::Choice(choices) => format!("{} 之一", choices.join("、")),
+                ParamKind::Number { min, max } => format!("{min} 到 {max} 的整数"),
+                ParamKind::Quorum { max } => format!("majority、all 或 1 到 {max} 的整数"),
+                ParamKind::Text => String::from("文本"),
+            };
             LocalizedText::new(en, format!("参数 {key} 的值“{found}”无效（应为：{expected}）"))
         }
         ParamError::Text { zh, .. } => LocalizedText::new(en, zh),
@@ -218,6 +225,7 @@ impl Problem {
                 "数量过多：{found} 个（最多 {max} 个）"
             ),
             Problem::OutOfRange { what, found, min, max } => {
+                let [found, min, max] = [found, min, max].map(|number| what.written(*number));
                 localized!(
                     "{} {found} is out of range ({min} to {max})",
                     "{} {found} 超出范围（{min} 到 {max}）",
@@ -272,10 +280,19 @@ impl fmt::Display for Problem {
 impl std::error::Error for Problem {}
 
 impl Quantity {
+    /// A time is written in milliseconds, as everywhere else.
+    fn written(self, number: i64) -> String {
+        if !matches!(self, Quantity::TimeUs | Quantity::DurationUs) {
+            return number.to_string();
+        }
+        let sign = if number < 0 { "-" } else { "" };
+        format!("{sign}{} ms", Time(number.unsigned_abs()))
+    }
+
     fn message(self) -> StaticText {
         match self {
-            Quantity::TimeUs => StaticText::new("the time in µs", "时间(µs)"),
-            Quantity::DurationUs => StaticText::new("the duration in µs", "时长(µs)"),
+            Quantity::TimeUs => StaticText::new("the time", "时间"),
+            Quantity::DurationUs => StaticText::new("the duration", "时长"),
             Quantity::Ppm => StaticText::new("the rate per million", "百万分率"),
             Quantity::RatePermille => {
                 StaticText::new("the clock rate per thousand", "时钟速率(千分率)")

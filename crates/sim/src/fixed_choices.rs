@@ -23,10 +23,10 @@ impl FixedChoices {
     pub fn from_params(params: &Params) -> Result<FixedChoices, ParamError> {
         let mut choices = FixedChoices::default();
         for item in params.get(&Self::PARAM).split_terminator('.') {
-            choices.add(item).ok_or_else(|| ParamError::Value {
+            choices.add(item).ok_or_else(|| ParamError::Text {
                 key: Self::PARAM.key,
-                found: item.into(),
-                expected: "NODE-NTH-OPTION, such as 0-1-2".into(),
+                en: format!("choices is \"{item}\", expected NODE-NTH-OPTION, such as 0-1-2"),
+                zh: format!("参数 choices 的值“{item}”无效（应为：节点-序号-选项，例如 0-1-2）"),
             })?;
         }
         Ok(choices)

@@ -1,6 +1,8 @@
 //! Parameters of protocols as data. Links, files, the rules panel and the command line all read the
 //! same table.
 
+use std::fmt;
+
 use litemap::LiteMap;
 
 /// A parameter of a protocol.
@@ -56,10 +58,10 @@ pub enum ParamError {
         key: &'static str,
         /// The value that was given.
         found: String,
-        /// A description of the allowed values.
-        expected: String,
+        /// The allowed values.
+        expected: ParamKind,
     },
-    /// The protocol rejects a text.
+    /// The protocol rejects a value, for a reason of its own.
     #[error("{en}")]
     Text {
         /// The key of the parameter.
@@ -215,13 +217,19 @@ impl ParamSpec {
             return Ok(());
         }
 
-        let expected = match self.kind {
-            ParamKind::Choice(choices) => format!("one of {}", choices.join(", ")),
-            ParamKind::Number { min, max } => format!("a number from {min} to {max}"),
-            ParamKind::Quorum { max } => format!("majority, all, or a number from 1 to {max}"),
-            ParamKind::Text => String::from("a text"),
-        };
-        Err(ParamError::Value { key: self.key, found: value.to_string(), expected })
+        Err(ParamError::Value { key: self.key, found: value.to_string(), expected: self.kind })
+    }
+}
+
+/// Describes the allowed values.
+impl fmt::Display for ParamKind {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        match self {
+            ParamKind::Choice(choices) => write!(f, "one of {}", choices.join(", ")),
+            ParamKind::Number { min, max } => write!(f, "a number from {min} to {max}"),
+            ParamKind::Quorum { max } => write!(f, "majority, all, or a number from 1 to {max}"),
+            ParamKind::Text => f.write_str("a text"),
+        }
     }
 }
 

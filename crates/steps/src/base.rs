@@ -17,7 +17,8 @@ use splitbrain_scenario::text::{Diagnostic, Header, Word};
 use splitbrain_scenario::validate::ValidScenario;
 
 use crate::names::{invalid, position};
-use crate::titles::{self, key_described, key_titled, key_with_value, with_choices};
+use crate::setting_hints::{self, Pair, titled, unknown_key, wrong_value};
+use crate::titles::{self, key_described, key_titled, with_choices};
 use crate::vocabulary::settings;
 
 /// A text, with what it depends on.
@@ -89,15 +90,9 @@ pub fn base(source: Source) -> Result<ValidScenario, Diagnostic> {
         let place = pair.map_or(header.name, |pair| pair.0);
         let error = place.error(localized!("Invalid setting: {}.", "设置无效：{}。", why));
 
-        // The value may be that of another setting.
-        let settings = settings(&start, &[]);
-        let other = pair.and_then(|(_, _, value)| key_with_value(value, &settings));
-        let written = header.settings.iter().find(|(_, value)| value.span() == place.span());
-        match other.zip(written) {
-            Some((meant, (key, value))) if !key.is(meant.0) => {
-                suggesting_pair(error, *key, *value, meant)
-            }
-            _ => error,
+        match header.settings.iter().find(|(_, value)| value.span() == place.span()) {
+            Some(&(key, value)) => wrong_value(error, Pair { key, value }, &settings(&start, &[])),
+            None => error,
         }
     })
 }
@@ -108,19 +103,14 @@ fn with_setting(error: Diagnostic, text: &str) -> Diagnostic {
         let id = id_of(text::name_in_header(text)?);
         let named = link::decode(&id, &catalog::protocols()).ok()?.scenario;
         let settings = settings(&named, &[]);
-        let (key, value) = key_with_value(text.get(error.span.clone())?, &settings)?;
-        Some(format!("{key}={value}"))
+        let (setting, value) =
+            setting_hints::setting_with_value(text.get(error.span.clone())?, &settings)?;
+        Some(format!("{}={value}", setting.key))
     };
     match meant() {
         Some(meant) => error.suggesting(&meant),
         None => error,
     }
-}
-
-/// Suggests another key and value in place of both of the written ones.
-fn suggesting_pair(error: Diagnostic, key: Word, value: Word, meant: (&str, &str)) -> Diagnostic {
-    let span = key.span().start..value.span().end;
-    Diagnostic { span, ..error }.suggesting(&format!("{}={}", meant.0, meant.1))
 }
 
 /// The cluster, the rules and the network of a scenario.
@@ -152,38 +142,18 @@ fn pairs_of<'a>(
         } else if has_script || key.text.contains('.') {
             pairs.push((key, key.text.into(), value.text));
         } else {
-            pairs.push((value, titled_setting(key, value, start, &known)?, value.text));
+            pairs.push((value, titled_setting(Pair { key, value }, start, &known)?, value.text));
         }
     }
     Ok(pairs)
 }
 
-/// The key of the setting whose title a word spells. The error suggests one, or lists the `known`
-/// keys.
-fn titled_setting(
-    word: Word,
-    value: Word,
-    start: &ValidScenario,
-    known: &[&str],
-) -> Result<String, Diagnostic> {
-    let setup = catalog::setup_of(start).map_err(invalid(word))?;
+/// The key of the setting whose title a pair spells, in place of one of the `known` keys.
+fn titled_setting(pair: Pair, start: &ValidScenario, known: &[&str]) -> Result<String, Diagnostic> {
+    let setup = catalog::setup_of(start).map_err(invalid(pair.key))?;
     let settings = settings(start, &setup.protocol.cluster().params);
-    let titled = Vec::from_iter(settings.iter().map(|it| (&*it.key, it.meaning.clone())));
-    if let Some(key) = key_titled(word.text, &titled) {
-        return Ok(key.to_string());
-    }
-    let error = word.error(localized!("There is no setting “{word}”.", "没有“{word}”这个设置项。"));
-
-    // A value tells its setting more surely than a key's spelling does.
-    if let Some((key, _)) = key_with_value(value.text, &settings) {
-        return Err(with_choices(error, Some(key), &titled));
-    }
-    if let Some(meant) = key_with_value(word.text, &settings) {
-        return Err(suggesting_pair(error, word, value, meant));
-    }
-    let misspelt = error.clone().among(word.text, known).replacement;
-    let meant = key_described(word.text, &titled).or(misspelt.as_deref());
-    Err(with_choices(error, meant, &titled))
+    let key = key_titled(pair.key.text, &titled(&Vec::from_iter(&settings)));
+    key.map(String::from).ok_or_else(|| unknown_key(pair, &settings, start, known))
 }
 
 /// The name in links of what the first line names, by that name or by its title.

@@ -21,6 +21,7 @@ mod print;
 mod requests;
 mod resolved;
 mod resolver;
+mod setting_hints;
 mod titles;
 mod verbs;
 mod vocabulary;

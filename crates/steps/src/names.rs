@@ -95,6 +95,11 @@ impl Nodes<'_> {
         self.find(&[word]).is_ok()
     }
 
+    /// The error of a word that is no node's name, but is very like one.
+    pub fn misspelling(&self, word: Word) -> Option<Diagnostic> {
+        self.find(&[word]).err().filter(|error| error.replacement.is_some())
+    }
+
     /// Looks up a list, in which each `follower` is another one.
     pub fn find(&self, list: &[Word]) -> Result<Vec<NodeId>, Diagnostic> {
         let twins = Vec::from_iter(self.world.twins().iter().map(|twin| self.name(twin.id)));

@@ -8,7 +8,7 @@ use splitbrain_presentation::protocol_view::ProtocolView;
 use splitbrain_presentation::request_form::{Entry, RequestForm};
 use splitbrain_presentation::script::requests::FormsByNode;
 use splitbrain_protocols::request_phrases::REQUEST_PHRASES;
-use splitbrain_scenario::text::{Diagnostic, Word, keywords, words};
+use splitbrain_scenario::text::{Diagnostic, Word, keywords, most_like, words};
 use splitbrain_scenario::writer_names::WriterNames;
 use splitbrain_sim::protocol::{NodeId, Protocol};
 use splitbrain_sim::request_text::{RequestText, WORD_LEN_MAX};
@@ -43,11 +43,9 @@ impl<'a> Requests<'a> {
         phrase: Word,
         names: &WriterNames,
     ) -> Result<(RequestText, <DynProtocol as Protocol>::Request), Diagnostic> {
-        // A value may be spelled like a name, so names come second.
-        let word = self.word(node, phrase.text);
-        let word = word.or_else(|| self.word(node, &with_ids(phrase.text, names)));
+        let word = self.word_with_names(node, phrase.text, names);
         let request = word.and_then(|word| self.protocol.parse_request(node, word).ok());
-        word.zip(request).ok_or_else(|| self.refusal(node, phrase, word))
+        word.zip(request).ok_or_else(|| self.refusal(node, phrase, word, names))
     }
 
     /// Writes a request as its phrase, or else as it is.
@@ -179,6 +177,16 @@ impl<'a> Requests<'a> {
         parts.collect()
     }
 
+    fn word_with_names(
+        &self,
+        node: NodeId,
+        phrase: &str,
+        names: &WriterNames,
+    ) -> Option<RequestText> {
+        // A value may be spelled like a name, so names come second.
+        self.word(node, phrase).or_else(|| self.word(node, &with_ids(phrase, names)))
+    }
+
     fn word(&self, node: NodeId, phrase: &str) -> Option<RequestText> {
         let phrase = phrase.to_ascii_lowercase();
         let given: Vec<&str> = words(&phrase).collect();
@@ -206,7 +214,13 @@ impl<'a> Requests<'a> {
         given.is_empty().then(|| form.write(&entries))?
     }
 
-    fn refusal(&self, node: NodeId, phrase: Word, word: Option<RequestText>) -> Diagnostic {
+    fn refusal(
+        &self,
+        node: NodeId,
+        phrase: Word,
+        word: Option<RequestText>,
+        names: &WriterNames,
+    ) -> Diagnostic {
         let name = self.protocol.name(node);
         let error = phrase.error(localized!(
             "{name} has no request “{phrase}”.",
@@ -221,8 +235,7 @@ impl<'a> Requests<'a> {
             let other = self.protocol.name(*other);
             return error.and(localized!("Send it to {other}.", "请把它发给 {other}。"));
         }
-        let spelled = words(phrase.text).find_map(|it| self.respelled(node, phrase, it));
-        if let Some(meant) = spelled {
+        if let Some(meant) = self.respelled(node, phrase, names) {
             return error.suggesting(&meant);
         }
         let list = LocalizedText::new(examples.join("”, “"), examples.join("”“"));
@@ -244,19 +257,36 @@ impl<'a> Requests<'a> {
         }
     }
 
-    /// The phrase with one of its words corrected, if that makes it a request.
-    fn respelled<'t>(&self, node: NodeId, phrase: Word<'t>, word: &'t str) -> Option<String> {
+    /// The phrase with one of its words corrected, or else all, if that makes it a request.
+    fn respelled(&self, node: NodeId, phrase: Word, names: &WriterNames) -> Option<String> {
         const PHRASE_BYTES_MAX: usize = 200;
-        let forms = (phrase.text.len() < PHRASE_BYTES_MAX).then(|| self.examples(node))?.join(" ");
-        let guess = phrase.part(word).error(LocalizedText::default());
-        let meant = guess.among(word, &Vec::from_iter(words(&forms))).replacement?;
-        let text = phrase.text.replacen(word, &meant, 1);
-        self.takes(node, self.word(node, &text)?).then_some(text)
+        let mut known = (phrase.text.len() < PHRASE_BYTES_MAX).then(|| self.examples(node))?;
+        known.extend(names.pairs().iter().map(|(_, name)| name.clone()));
+        for field in self.forms.of(self.cluster, node).iter().flat_map(|form| &form.fields) {
+            if let Entry::Choice(choices) = &field.entry {
+                known.extend(choices.iter().map(|(_, name)| name.en.clone()));
+            }
+        }
+        let known = Vec::from_iter(known.iter().flat_map(|text| words(text)));
+
+        // A number is as the writer wants it.
+        let typed = words(phrase.text).filter(|word| word.contains(char::is_alphabetic));
+        let fixes = typed.filter_map(|word| Some((phrase.part(word), most_like(word, &known)?)));
+        let fixes = Vec::from_iter(fixes.filter(|(word, meant)| !word.is(meant)));
+        let with = |fixes: &[(Word, &str)]| {
+            let mut text = phrase.text.to_string();
+            for (word, meant) in fixes.iter().rev() {
+                let start = word.span().start - phrase.span().start;
+                text.replace_range(start..start + word.text.len(), meant);
+            }
+            self.takes(node, self.word_with_names(node, &text, names)?).then_some(text)
+        };
+        fixes.chunks(1).chain([&fixes[..]]).find_map(with)
     }
 }
 
 /// A phrase with ids in place of a writer's names, of which the longest counts.
-fn with_ids(phrase: &str, names: &WriterNames) -> String {
+pub fn with_ids(phrase: &str, names: &WriterNames) -> String {
     let given = Vec::from_iter(words(phrase));
     let mut plain = Vec::new();
     let mut rest = &given[..];

@@ -100,6 +100,12 @@ pub(crate) struct Start<'a> {
 pub fn resolve(source: Source) -> Result<Resolved, Box<Failure>> {
     let start = start(source).map_err(|error| Failure { error, before: None })?;
     let (mut steps, mut syntax_error) = text::steps(source.text);
+    if syntax_error.is_some()
+        && let Some(line) = text::line_without_keyword(source.text)
+        && let Ok(resolver) = Resolver::new(&start.scenario, &[], start.name)
+    {
+        syntax_error = syntax_error.map(|error| resolver.explain_unknown_step(line, error));
+    }
     if let Some(error) = &start.wrong_name {
         steps.retain(|step| step.source.line < error.line);
         syntax_error = Some(error.clone());

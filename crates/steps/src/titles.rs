@@ -5,13 +5,8 @@ use splitbrain_base::localized;
 use splitbrain_catalog::hints::{is_title, titles};
 use splitbrain_scenario::text::Diagnostic;
 
-use crate::vocabulary::Setting;
-
 /// The shortest beginning of a word in a title for which that title is suggested.
 const BEGINNING_MIN: usize = 3;
-
-/// The values that a user might give to any setting.
-const COMMON_VALUES: [&str; 8] = ["on", "off", "true", "false", "yes", "no", "all", "none"];
 
 /// A key, and its title in words. The title may be empty.
 pub(crate) type Titled<'a> = (&'a str, LocalizedText);
@@ -40,24 +35,6 @@ pub(crate) fn key_described<'a>(word: &str, known: &[Titled<'a>]) -> Option<&'a 
     known.iter().find(|(_, title)| describes(&title.en)).map(|(key, _)| *key)
 }
 
-/// The only setting that has this word among its values: its key, and the value as it is spelt.
-pub(crate) fn key_with_value<'a>(
-    word: &str,
-    settings: &'a [Setting],
-) -> Option<(&'a str, &'a str)> {
-    if !word.starts_with(char::is_alphabetic) || COMMON_VALUES.iter().any(|it| is_title(word, it)) {
-        return None;
-    }
-    let mut found = settings.iter().filter_map(|setting| {
-        let value = setting.values.iter().find(|value| is_title(word, &value.name))?;
-        Some((setting.key.as_str(), value.name.as_str()))
-    });
-    match (found.next(), found.next()) {
-        (only, None) => only,
-        _ => None,
-    }
-}
-
 fn parts(text: &str) -> Vec<String> {
     let parts = text.split(|letter: char| !letter.is_alphanumeric());
     parts.filter(|part| !part.is_empty()).map(str::to_lowercase).collect()
@@ -66,10 +43,7 @@ fn parts(text: &str) -> Vec<String> {
 /// Adds to an error the key that was probably `meant`, or else all keys, with their titles.
 pub(crate) fn with_choices(error: Diagnostic, meant: Option<&str>, known: &[Titled]) -> Diagnostic {
     let Some(meant) = meant else {
-        let all = Vec::from_iter(known.iter().map(|(key, title)| beside(key, title)));
-        let list = all.into_iter().reduce(|list, next| localized!("{}, {}", "{}、{}", list, next));
-        let list = list.unwrap_or_default();
-        return error.and(localized!("Use one of: {}.", "可用的有：{}。", list));
+        return error.and(localized!("Use one of: {}.", "可用的有：{}。", listed(known)));
     };
     match known.iter().find(|(key, title)| *key == meant && adds_to(key, title)) {
         Some((_, title)) => {
@@ -79,6 +53,12 @@ pub(crate) fn with_choices(error: Diagnostic, meant: Option<&str>, known: &[Titl
         }
         None => error.suggesting(meant),
     }
+}
+
+/// The keys, each with its title.
+pub(crate) fn listed(known: &[Titled]) -> LocalizedText {
+    let all = known.iter().map(|(key, title)| beside(key, title));
+    all.reduce(|list, next| localized!("{}, {}", "{}、{}", list, next)).unwrap_or_default()
 }
 
 fn adds_to(key: &str, title: &LocalizedText) -> bool {

@@ -3,7 +3,7 @@
 use splitbrain_base::localized;
 use splitbrain_protocols::view::event_phrases::event_phrases;
 use splitbrain_scenario::script::OWN;
-use splitbrain_scenario::text::{Diagnostic, Word, common_verbs, words};
+use splitbrain_scenario::text::{Diagnostic, Word, common_verbs, most_like, words};
 
 use crate::names::bare_word;
 
@@ -21,6 +21,12 @@ pub fn is_declared(protocol: &str, typed: Word) -> bool {
         let verb = significant_words(verb);
         verb.len() <= given.len() && agree(&verb, &given)
     })
+}
+
+/// Whether a word is the first of a verb, or is very like one.
+pub fn is_like_verb(protocol: &str, typed: Word) -> bool {
+    let all = verbs(protocol).into_iter().chain(common_verbs());
+    most_like(typed.text, &Vec::from_iter(all.filter_map(|verb| words(verb).next()))).is_some()
 }
 
 /// Fails unless the words begin with a whole verb of the protocol. A script has its notes instead.

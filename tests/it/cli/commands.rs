@@ -283,7 +283,7 @@ mod thorough {
             (
                 &["run", "paxos", "--until", "0"],
                 "",
-                "end of the run: the time in µs 0 is out of range (1 to 1000000000000)",
+                "end of the run: the time 0 ms is out of range (0.001 ms to 1000000000 ms)",
             ),
             (&["run", "pasta"], "", "unknown scenario \"pasta\" (at character 1)"),
             (

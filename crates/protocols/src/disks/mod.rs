@@ -160,8 +160,11 @@ impl Configured for Disks {
         ];
         let code = values.choice("code", &codes);
         if code.kind == CodeKind::Shamir && k == 1 {
-            let message = "shamir needs k of at least 2: with k=1, every share is the secret";
-            return Err(ParamError::Together { message: message.to_string() });
+            return Err(ParamError::Text {
+                key: "k",
+                en: "shamir needs k of at least 2: with k=1, every share is the secret".into(),
+                zh: "shamir 要求 k 至少为 2：k=1 时每个份额都是秘密本身".into(),
+            });
         }
         let checks = [
             ("secded", Check::Secded),

@@ -100,27 +100,28 @@ impl Configured for HashRing {
         let values = params.values(HashRing::PARAMS);
         let (members, spare, points) =
             (values.number("n"), values.number("spare"), values.number("v"));
-        let together = |message: String| Err(ParamError::Together { message });
-        if members + spare > NODES_MAX {
-            return together(format!(
-                "n is {members} and spare is {spare}, which makes more than {NODES_MAX} nodes"
-            ));
-        }
-        if u64::from((members + spare) * points * WEIGHT_MAX) > POINTS_MAX {
-            return together(format!("v is {points}: too many virtual nodes for this cluster"));
-        }
+        check_size(members, spare, points)?;
 
         let algorithm = Algorithm::ALL.into_iter().find(|one| one.name() == values.get("algo"));
         let algorithm = algorithm.unwrap_or(Algorithm::Ring);
         let bound_percent = values.number("bound");
         if algorithm != Algorithm::Ring && bound_percent > 0 {
-            return together(format!("bound needs algo ring, not {}", algorithm.name()));
+            let name = algorithm.name();
+            return Err(ParamError::Text {
+                key: "bound",
+                en: format!("bound needs algo ring, not {name}"),
+                zh: format!("bound 要求 algo 为 ring，而不是 {name}"),
+            });
         }
 
         let (replicas, found) = (values.number("r"), values.get("w"));
         let fits = |quorum: &Quorum| u32::from(quorum.size(replicas as u16)) <= replicas;
         let Some(write_quorum) = Quorum::parse(found).filter(fits) else {
-            return together(format!("w is {found}, but r is only {replicas}"));
+            return Err(ParamError::Text {
+                key: "w",
+                en: format!("w is {found}, but r is only {replicas}"),
+                zh: format!("w 为 {found}，但 r 只有 {replicas}"),
+            });
         };
 
         let apart = [
@@ -161,4 +162,20 @@ impl Configured for HashRing {
             memo: PlacementCache::default(),
         })
     }
+}
+
+/// Fails if the cluster has too many nodes or virtual nodes.
+fn check_size(members: u32, spare: u32, points: u32) -> Result<(), ParamError> {
+    if members + spare > NODES_MAX {
+        let en =
+            format!("n is {members} and spare is {spare}, which makes more than {NODES_MAX} nodes");
+        let zh = format!("n 为 {members}，spare 为 {spare}，节点总数超过 {NODES_MAX}");
+        return Err(ParamError::Text { key: "spare", en, zh });
+    }
+    if u64::from((members + spare) * points * WEIGHT_MAX) > POINTS_MAX {
+        let en = format!("v is {points}: too many virtual nodes for this cluster");
+        let zh = format!("v 为 {points}：对这个集群来说虚拟节点太多");
+        return Err(ParamError::Text { key: "v", en, zh });
+    }
+    Ok(())
 }

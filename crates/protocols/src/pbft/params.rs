@@ -59,13 +59,19 @@ impl Configured for Pbft {
             f => f,
         };
         if n < 2 * f + 1 {
-            let message = format!(
+            let en = format!(
                 "tolerate is {f}, but n gives only {n} replicas: {} is the fewest that can run, \
                  and {} keep running with {f} silent",
                 2 * f + 1,
                 3 * f + 1
             );
-            return Err(ParamError::Together { message });
+            let zh = format!(
+                "tolerate 为 {f}，但 n 只给出 {n} 个副本：至少要 {} 个才能运行，\
+                 要 {} 个才能在 {f} 个沉默时继续运行",
+                2 * f + 1,
+                3 * f + 1
+            );
+            return Err(ParamError::Text { key: "tolerate", en, zh });
         }
         let sizes =
             [("safe", (n + f + 1).div_ceil(2)), ("majority", majority(n)), ("2f1", 2 * f + 1)];

@@ -235,8 +235,9 @@ impl Configured for Raft {
         let servers = values.number("n") as u16;
         let members = values.number("members") as u16;
         if members > servers {
-            let message = format!("members is {members}, but n gives only {servers} servers");
-            return Err(ParamError::Together { message });
+            let en = format!("members is {members}, but n gives only {servers} servers");
+            let zh = format!("members 为 {members}，但 n 只给出 {servers} 台服务器");
+            return Err(ParamError::Text { key: "members", en, zh });
         }
         let members = if members == 0 { servers } else { members };
 
@@ -244,16 +245,17 @@ impl Configured for Raft {
         let logs = first_logs.terms().len();
         if logs > 0 && usize::from(servers) != logs {
             let name = if first_logs == FirstLogs::Figure7 { "figure7" } else { "quiz" };
-            let message = format!("logs is {name}, which has {logs} servers, but n is {servers}");
-            return Err(ParamError::Together { message });
+            let en = format!("logs is {name}, which has {logs} servers, but n is {servers}");
+            let zh = format!("logs 为 {name}，需要 {logs} 台服务器，但 n 为 {servers}");
+            return Err(ParamError::Text { key: "logs", en, zh });
         }
 
         let timeouts = Timeouts::of(values);
         if timeouts.heartbeats_per_election() > u64::from(u8::MAX) {
             let (election, heartbeat) = (values.get("election"), values.get("heartbeat"));
-            let message =
-                format!("election is {election}, more than 255 times heartbeat ({heartbeat})");
-            return Err(ParamError::Together { message });
+            let en = format!("election is {election}, more than 255 times heartbeat ({heartbeat})");
+            let zh = format!("election 为 {election}，超过 heartbeat（{heartbeat}）的 255 倍");
+            return Err(ParamError::Text { key: "election", en, zh });
         }
 
         Ok(Raft {

@@ -36,8 +36,7 @@ impl Diagnostic {
 
     /// Suggests the known name that is most like `found`, or else lists them.
     pub fn among(self, found: &str, known: &[&str]) -> Diagnostic {
-        let begun = || known.iter().copied().find(|it| found.len() > 2 && it.starts_with(found));
-        match similar(found, known).or_else(begun) {
+        match most_like(found, known) {
             Some(meant) => self.suggesting(meant),
             None => self.listing(known),
         }
@@ -62,6 +61,18 @@ impl fmt::Display for Diagnostic {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         write!(f, "{}: {}", self.line, self.message.en)
     }
+}
+
+/// The known name that `found` misspells or begins. Case counts only between names that are alike.
+pub fn most_like<'a>(found: &str, known: &[&'a str]) -> Option<&'a str> {
+    let lower = Vec::from_iter(known.iter().map(|name| name.to_lowercase()));
+    let lower = Vec::from_iter(lower.iter().map(String::as_str));
+    let in_any_case = || {
+        let meant = similar(&found.to_lowercase(), &lower)?;
+        Some(known[lower.iter().position(|name| *name == meant)?])
+    };
+    let begun = || known.iter().copied().find(|it| found.len() > 2 && it.starts_with(found));
+    similar(found, known).or_else(in_any_case).or_else(begun)
 }
 
 /// Makes a sentence of the message of a link or of a validation.

@@ -102,19 +102,48 @@ pub fn steps(text: &str) -> (Vec<ParsedStep<'_>>, Option<Diagnostic>) {
     (steps, None)
 }
 
+/// The first line that is no step, if it has neither a keyword nor the colon of a request. Only the
+/// protocol can tell what it means.
+pub fn line_without_keyword(text: &str) -> Option<Word<'_>> {
+    let mut lines = statements(text).skip(1).take(STEPS_MAX);
+    let line = lines.find_map(|mut line| read_step(&mut line).is_err().then_some(line))?;
+    (line.tokens.is_empty() && !line.is_at(&["scenario"])).then_some(line.source)
+}
+
 /// The parts of a text to colour, in order. Each line has them up to its first error.
 pub fn tokens(text: &str) -> Vec<(Range<usize>, TokenKind)> {
+    let names = statements(text).filter_map(|mut line| match read_step(&mut line) {
+        Ok(StepKind::Name { name, .. }) => Some(name.text),
+        _ => None,
+    });
+    let names = Vec::from_iter(names);
+
     let mut tokens = Vec::new();
     for mut line in lines(text).map(Line::new) {
-        match line.is_at(&["scenario"]) {
-            true => drop(read_header(&mut line)),
-            false => drop(read_step(&mut line)),
+        if line.is_at(&["scenario"]) {
+            drop(read_header(&mut line));
+        } else if let Ok(StepKind::Until(Awaited { verb: Verb::Other, what: Some(what), .. })) =
+            read_step(&mut line)
+        {
+            mark_further_nodes(&mut line, what, &names);
         }
         tokens.append(&mut line.tokens);
         tokens.extend(line.comment.map(|comment| (comment.span(), TokenKind::Comment)));
     }
     tokens.retain(|(span, _)| !span.is_empty());
     tokens
+}
+
+/// Marks the nodes that a wait's `phrase` begins with: a writer's `names`, and the ring's letters.
+fn mark_further_nodes(line: &mut Line, phrase: Word, names: &[&str]) {
+    for word in words(phrase.text).map(|word| phrase.part(word)).filter(|word| !word.is("and")) {
+        if word.text.len() > 1 && !names.iter().any(|name| word.is(name)) {
+            return;
+        }
+        if let Some((_, kind)) = line.tokens.iter_mut().find(|(span, _)| *span == word.span()) {
+            *kind = TokenKind::Node;
+        }
+    }
 }
 
 fn read_header<'a>(line: &mut Line<'a>) -> Result<Header<'a>, Diagnostic> {
@@ -203,13 +232,7 @@ fn unknown_step(word: Word) -> Diagnostic {
         return word.error(localized!("A text has only one scenario.", "一段文本只能有一个场景。"));
     }
     let error = word.error(localized!("There is no step “{word}”.", "没有“{word}”这个步骤。"));
-    match error.among(word.text, &keywords()) {
-        error if error.replacement.is_some() => error,
-        error => error.and(localized!(
-            "A request has a colon after its node, as in “C1: read x”.",
-            "请求要在节点后加冒号，例如“C1: read x”。"
-        )),
-    }
+    error.among(word.text, &keywords())
 }
 
 fn read_fault<'a>(line: &mut Line<'a>, kind: FaultKind, arguments: &str) -> Option<StepKind<'a>> {

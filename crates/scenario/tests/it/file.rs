@@ -102,7 +102,7 @@ fn refusals_say_what_and_where() {
         ),
         (
             "{\"scenario\": \"beacon\", \"until_us\": 0}",
-            "end of the run: the time in µs 0 is out of range (1 to 1000000000000)",
+            "end of the run: the time 0 ms is out of range (0.001 ms to 1000000000 ms)",
         ),
         (
             "{\"scenario\": \"beacon\", \"title\": {\"en\": \"\\u0007\"}}",

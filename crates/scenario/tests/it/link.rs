@@ -126,7 +126,7 @@ fn refusals_say_what_and_where() {
         ("beacon?fifo=2", "in \"fifo\", \"2\" should be 0 or 1 (at character 13)"),
         (
             "beacon?until=0",
-            "end of the run: the time in µs 0 is out of range (1 to 1000000000000) \
+            "end of the run: the time 0 ms is out of range (0.001 ms to 1000000000 ms) \
           (at character 14)",
         ),
         ("beacon?ln=0-1-f5.0-1-f6", "\"0-1-f6\" is set twice (at character 18)"),

@@ -15,7 +15,6 @@ use splitbrain_sim::protocol::{NodeId, Protocol};
 use splitbrain_sim::time::Time;
 
 use super::Resolver;
-use crate::requests::Requests;
 
 /// A request's step and node, and the state in which it finds the node.
 pub struct Asked<'a> {
@@ -30,7 +29,7 @@ impl<'a> Resolver<'a> {
         let named = self.nodes().find(&[name])?[0];
         // A node and its twin get the same requests.
         let node = world.original(named);
-        let requests = Requests::new(self.scenario.protocol, &self.setup.protocol, &self.cluster);
+        let requests = self.requests();
         let (word, request) = requests.read(node, phrase, &self.scenario.names)?;
         self.warnings.extend(requests.doubt(node, phrase, word));
         if !world.node(named).is_up() {

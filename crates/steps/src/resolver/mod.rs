@@ -6,7 +6,9 @@
 mod filters;
 mod history;
 mod inputs;
+mod rules;
 mod states;
+mod unknown_step;
 mod unsent;
 mod waits;
 
@@ -43,10 +45,12 @@ use splitbrain_sim::time::Time;
 use self::filters::Filters;
 use self::history::History;
 use self::inputs::Asked;
+use self::rules::rules_applied;
 pub use self::states::state_named;
 pub use self::unsent::just_sent;
 use crate::input::Input;
 use crate::names::{Casting, Nodes, invalid};
+use crate::requests::Requests;
 
 /// The most steps of a script's interpreter that resolving may take.
 const SCRIPT_STEPS_MAX: u64 = 200_000_000;
@@ -244,6 +248,10 @@ impl<'a> Resolver<'a> {
         Nodes { protocol, cluster: &self.cluster, world, names: &self.scenario.names }
     }
 
+    fn requests(&self) -> Requests<'_> {
+        Requests::new(self.scenario.protocol, &self.setup.protocol, &self.cluster)
+    }
+
     fn error(&self, message: LocalizedText) -> Diagnostic {
         self.source.error(message)
     }
@@ -255,10 +263,14 @@ impl<'a> Resolver<'a> {
         player.advance(MEMORY_EVENTS_MAX);
         let Some(ending) = Ending::of(&*player) else { return error };
         let error = error.and(localized!("How the run stands: {}", "运行的现状：{}", ending.text));
-        match last_request_explained(&*player) {
+        let error = match last_request_explained(&*player) {
             reasons if reasons.is_empty() => error,
             reasons => error.and(reasons),
-        }
+        };
+
+        // What nodes refuse before anybody has asked for something holds up no request.
+        let Some(first) = scenario.requests.first() else { return error };
+        rules_applied(&*player, first.at).into_iter().fold(error, Diagnostic::and)
     }
 
     fn problem(&self, problem: Problem) -> Diagnostic {

@@ -2,6 +2,7 @@
 
 use splitbrain_base::lang::LocalizedText;
 use splitbrain_base::localized;
+use splitbrain_catalog::scripts::SCRIPTS;
 use splitbrain_presentation::protocol_view::ProtocolView;
 use splitbrain_protocols::view::event_phrases::AnswerPhrase;
 use splitbrain_scenario::text::{Awaited, Diagnostic, Verb, Word, words};
@@ -13,7 +14,7 @@ use super::Resolver;
 use super::history::{Record, RecordKind};
 use super::states::state_named;
 use crate::names::{MessagePattern, NodePattern, begins_with};
-use crate::requests::Requests;
+use crate::requests::with_ids;
 use crate::verbs;
 
 /// One of the events that a step waits for.
@@ -62,7 +63,8 @@ impl Resolver<'_> {
             }
             let Some(missing) = wanted.first() else { break };
             if !self.run_instant(self.deadline())? {
-                let misspelling = self.misspelling(pattern);
+                let misspelling =
+                    self.misspelling(pattern).or_else(|| self.misspelt_node(verb, what));
                 self.has_waited_in_vain = misspelling.is_none();
                 return Err(misspelling.unwrap_or_else(|| self.in_vain(missing)));
             }
@@ -104,12 +106,49 @@ impl Resolver<'_> {
             } else if !word.is("and") && !word.is("node") {
                 let phrase = rest.part(&rest.text[word.span().start - rest.span().start..]);
                 if state_named(phrase).is_none() {
-                    verbs::check(self.scenario.protocol, phrase)?;
+                    verbs::check(self.scenario.protocol, phrase)
+                        .map_err(|error| self.wrong_node(phrase).unwrap_or(error))?;
                 }
                 return Ok((nodes, Some(phrase)));
             }
         }
         Err(self.error(localized!("This wait names no event.", "这个等待没有指定事件。")))
+    }
+
+    /// The error of a phrase that begins with no verb, if its first word is meant as a node: it is
+    /// very like one, or an event follows.
+    fn wrong_node(&self, phrase: Word) -> Option<Diagnostic> {
+        let first = phrase.first();
+        let mut later = words(phrase.text).skip(1).map(|word| {
+            phrase.part(&phrase.text[phrase.part(word).span().start - phrase.span().start..])
+        });
+        let is_event =
+            |rest| verbs::is_declared(self.scenario.protocol, rest) || state_named(rest).is_some();
+        if verbs::is_like_verb(self.scenario.protocol, first) {
+            None
+        } else if later.any(is_event) {
+            self.nodes().find(&[first]).err()
+        } else {
+            self.nodes().misspelling(first)
+        }
+    }
+
+    /// The error of a misspelt node among the words of an event that has not happened. They follow
+    /// its verb, or precede that of a script, whose verbs are not declared.
+    fn misspelt_node(&self, verb: Verb, what: Option<Word>) -> Option<Diagnostic> {
+        let what = what.filter(|what| verb == Verb::Other && state_named(*what).is_none())?;
+        let is_noted = |word: &str| {
+            self.history.records.iter().any(|record| match &record.kind {
+                RecordKind::Noted(spelling) => words(spelling).any(|it| it == word),
+                _ => false,
+            })
+        };
+        let scripts = self.setup.protocol.script().and(SCRIPTS.get());
+        let script = scripts.map(|scripts| (scripts.text)(&self.scenario));
+        let is_known = |word: &str| is_noted(word) || script.is_some_and(|it| it.contains(word));
+        let skipped = usize::from(script.is_none());
+        let mut unknown = words(what.text).skip(skipped).filter(|word| !is_known(word));
+        unknown.find_map(|word| self.nodes().misspelling(what.part(word)))
     }
 
     /// The words of the state that a wait names, unless the protocol has a verb for it.
@@ -157,7 +196,7 @@ impl Resolver<'_> {
         }
         let (name, at) = (self.nodes().name(node), self.sim.world().node(node));
 
-        let requests = Requests::new(self.scenario.protocol, &self.setup.protocol, &self.cluster);
+        let requests = self.requests();
         let examples = requests.examples(node);
         let request = examples.iter().find(|it| *it == "timeout").or(examples.first());
         let request = request.map(|request| format!("{name}: {request}"));
@@ -203,9 +242,10 @@ impl Resolver<'_> {
                     begins_with(&answer.words, what.text)
                         || answer.value.as_deref() == Some(what.text)
                 }),
-                (RecordKind::Noted(spelling), Verb::Other) => {
-                    wanted.what.is_none_or(|what| verbs::names(what.text, spelling))
-                }
+                (RecordKind::Noted(spelling), Verb::Other) => wanted.what.is_none_or(|what| {
+                    verbs::names(what.text, spelling)
+                        || verbs::names(&with_ids(what.text, &self.scenario.names), spelling)
+                }),
                 _ => false,
             }
     }

@@ -42,6 +42,13 @@ fn a_line_is_coloured_up_to_its_error() {
 }
 
 #[test]
+fn every_node_of_a_wait_is_coloured_as_one() {
+    let text = "wait until Pay and Stock vote yes\nwait until A B join\nname R2 Stock";
+    let nodes = tokens(text).into_iter().filter(|(_, kind)| *kind == TokenKind::Node);
+    assert!(nodes.map(|(span, _)| &text[span]).eq(["Pay", "Stock", "A", "B", "R2"]));
+}
+
+#[test]
 fn a_link_opens_its_run_whatever_happens_to_its_text() {
     for text in ["scenario paxos\ncrash A1", "scenario kafka\ntitle 标题\ncrash B1"] {
         let scenario = resolved(text).scenario;
