@@ -14,7 +14,7 @@ use splitbrain_testkit::corpus::Corpus;
 use crate::bounded::culprit as first_illegal;
 use crate::generated::broken;
 
-#[path = "../../../../../benches/judge/recorded.rs"]
+#[path = "../../../../benches/judge/recorded.rs"]
 mod recorded_runs;
 
 #[test]
