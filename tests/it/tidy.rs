@@ -21,7 +21,7 @@ const NOT_FOR_PROTOCOLS: &[&str] = &[
 ];
 
 /// From the lowest.
-const PAGE_LAYERS: [&str; 4] = ["state", "ui", "features", "shell"];
+const PAGE_LAYERS: [&[&str]; 4] = [&["state"], &["ui"], &["features", "tools"], &["shell"]];
 
 /// The modules of the narration that may look into a text: for highlighting and roles, for
 /// capitals and spaces around a word, and for the markers in users' stories.
@@ -62,7 +62,7 @@ fn protocols_know_neither_views_nor_the_scheduler() {
 /// Tests may drive a feature through the router.
 #[test]
 fn no_layer_of_the_page_imports_from_a_higher_one() {
-    let level = |name: &str| PAGE_LAYERS.iter().position(|layer| *layer == name);
+    let level = |name: &str| PAGE_LAYERS.iter().position(|layer| layer.contains(&name));
     let mut wrong = Vec::new();
     for source in sources() {
         let module = module_of(&source);

@@ -9,7 +9,8 @@
 //!
 //! - [`state`] has the model, the messages and the commands.
 //! - [`ui`] has what all views share.
-//! - [`features`] has the update, views and texts of each feature.
+//! - [`features`] has the update, views and texts of each feature of the visualizer. [`tools`],
+//!   in the same layer, has the screens of the tools.
 //! - [`shell`] routes messages to the features, lays out the page and calls the browser.
 //!
 //! Start reading at [`state::model::Model`], then follow a message through [`shell::router`].
@@ -17,4 +18,5 @@
 pub mod features;
 pub mod shell;
 pub mod state;
+pub mod tools;
 pub mod ui;

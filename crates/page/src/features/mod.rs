@@ -1,21 +1,16 @@
-//! The updates, views and texts of each feature.
+//! The updates, views and texts of each feature of the visualizer.
 
-pub mod code;
 pub(crate) mod comparison;
 pub(crate) mod dialogs;
 pub(crate) mod drafts;
 pub mod editor;
 pub mod edits;
-pub mod experiments;
-pub mod explorer;
 pub mod failures;
 pub(crate) mod faults;
 pub(crate) mod figure;
 pub mod gallery;
 pub(crate) mod grid;
 pub(crate) mod header_menu;
-pub mod imported_history;
-pub(crate) mod imported_trace;
 pub(crate) mod lanes;
 pub(crate) mod logs;
 pub mod notices;
@@ -27,7 +22,6 @@ pub mod playback;
 pub(crate) mod ring;
 pub mod search;
 pub mod selection;
-pub(crate) mod servers;
 pub mod settings;
 pub mod sharing;
 pub(crate) mod site_menu;

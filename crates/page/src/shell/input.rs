@@ -15,11 +15,10 @@ use splitbrain_scenario::link::repair::unescape;
 use splitbrain_scenario::names::unabbreviated;
 use splitbrain_scenario::text::script_file;
 
-use crate::features::imported_history::open::{self as history, is_history};
+use crate::features::editor;
 use crate::features::notices::problems;
 use crate::features::open::{fail, play_if_bare};
 use crate::features::sharing::import_export;
-use crate::features::{code, editor, imported_trace, servers};
 use crate::shell::chunks::{
     CODE, DECODER, EXPERIMENT, LANES, SERVERS, TEXT, TRACE_IMPORT, editing, loaded,
 };
@@ -27,6 +26,8 @@ use crate::state::imported_trace::Replay;
 use crate::state::model::{Model, Place};
 use crate::state::msg::{Cmd, NamedFile, Outcome};
 use crate::state::options::Layer;
+use crate::tools::imported_history::open::{self as history, is_history};
+use crate::tools::{code, imported_trace, servers};
 
 /// The start of the fragment in which `www/embed.js` hands over the text of its element.
 const ELEMENT_TEXT: &str = "#input=";

@@ -3,11 +3,11 @@
 use yew::prelude::*;
 
 use crate::features::editor::strings as words;
-use crate::features::explorer;
 use crate::state::editor::EditorMsg;
 use crate::state::explorer::{ExplorerMsg, Task};
 use crate::state::model::Dialog;
 use crate::state::msg::Msg;
+use crate::tools::explorer;
 use crate::ui::context::RenderContext;
 
 /// Draws the model checker's button and verdicts. `wrong_line` is the line of the script's first

@@ -12,11 +12,12 @@ use splitbrain_scenario::validate::{Place, ScenarioError};
 use splitbrain_script::error::ScriptError;
 
 use crate::features::editor::{pointed_line, strings as words};
-use crate::features::{edits, explorer, open};
+use crate::features::{edits, open};
 use crate::state::editor::{Draft, EditorMsg, OWN, WIDTH, WRAP};
 use crate::state::model::{Model, Run};
 use crate::state::msg::{Cmd, Msg, Outcome, PageCmd};
 use crate::state::script::Script;
+use crate::tools::explorer;
 
 /// The debounce delay: a draft runs once the user has not typed for this long.
 pub const DEBOUNCE_MS: i32 = 300;

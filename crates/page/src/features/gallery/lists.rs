@@ -5,7 +5,6 @@ use splitbrain_base::lang::StaticText;
 use splitbrain_protocols::listing;
 use yew::prelude::*;
 
-use crate::features::explorer;
 use crate::features::gallery::details::summary;
 use crate::features::gallery::progress::Progress;
 use crate::features::gallery::strings as words;
@@ -13,6 +12,7 @@ use crate::state::gallery::{
     CHALLENGES, DESIGNS, EXERCISES, EXPERIMENTS, INCIDENTS, has_seen, section_id,
 };
 use crate::state::story_index::{self, Story, Topic};
+use crate::tools::explorer;
 use crate::ui::context::UiContext;
 
 /// A story with the line above its title and the text below it.

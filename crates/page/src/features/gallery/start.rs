@@ -5,7 +5,6 @@ use splitbrain_base::lang::StaticText;
 use splitbrain_draw::memo::memo;
 use yew::prelude::*;
 
-use crate::features::code;
 use crate::features::gallery::cards::{cards, path_through};
 use crate::features::gallery::demo_figure::figure;
 use crate::features::gallery::icons::{self, line_icon};
@@ -13,7 +12,6 @@ use crate::features::gallery::incidents::FEATURED;
 use crate::features::gallery::progress::Progress;
 use crate::features::gallery::top::{SANDBOX, WRITE, bottom, top};
 use crate::features::gallery::{course, start_strings as words, strings};
-use crate::features::imported_history::open::ADDRESS;
 use crate::features::open::{GALLERY, MODEL_CHECK};
 use crate::state::drafts::{OLD_SCRIPT, PREFIX};
 use crate::state::editor::FIRST_SCRIPT;
@@ -21,6 +19,8 @@ use crate::state::gallery::{DESIGNS, INCIDENTS, section_address};
 use crate::state::model::Dialog;
 use crate::state::msg::Msg;
 use crate::state::story_index::{story_count, topics_of_front_door};
+use crate::tools::code;
+use crate::tools::imported_history::open::ADDRESS;
 use crate::ui::context::{RenderContext, UiContext};
 
 /// The props of the sections around the figure. They are memoised on these, so playback does not

@@ -14,13 +14,13 @@ use yew::functional::Hook;
 use yew::prelude::*;
 
 use crate::features::figure::source::EmbeddedRun;
-use crate::features::imported_trace;
 use crate::features::sharing::embeds::{Copyable, EmbedsProps, copyable, copyable_by, embeds, qr};
 use crate::features::sharing::image_tab::{GifStatus, image_tab};
 use crate::features::sharing::{import_export, strings as words};
 use crate::features::story::answer::Heading;
 use crate::state::sharing::{Copied, ExportMsg};
 use crate::state::story::WritingMsg;
+use crate::tools::imported_trace;
 use crate::ui::context::UiContext;
 use crate::ui::strings::{self, sentences};
 

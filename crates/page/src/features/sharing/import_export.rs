@@ -22,6 +22,7 @@ use splitbrain_scenario::validate::ValidScenario;
 use splitbrain_scenario::{file, link, names, typed};
 use splitbrain_sim::time::Time;
 
+use crate::features::editor;
 use crate::features::edits::run_length;
 use crate::features::notices::problems;
 use crate::features::open::{choose_pace, fail, open_fresh, open_sandbox};
@@ -32,11 +33,11 @@ use crate::features::sharing::file_name::{file_stem, readme_image};
 use crate::features::sharing::gif_recording;
 use crate::features::story::answer;
 use crate::features::story::writing::update::true_story;
-use crate::features::{editor, imported_trace};
 use crate::state::imported_trace::Replay;
 use crate::state::model::Model;
 use crate::state::msg::{Cmd, Outcome};
 use crate::state::sharing::{Copied, ExportMsg, ReadmeTheme, StartGif};
+use crate::tools::imported_trace;
 
 const EVENTS_AT_ONCE: u32 = 10_000;
 /// The width in px of a README's image, whose labels stay legible when a phone scales it down.

@@ -6,10 +6,10 @@ use splitbrain_presentation::search_job::Budget;
 use splitbrain_scenario::challenge::{Challenge, ChallengeStatus, judge};
 use yew::prelude::*;
 
-use crate::features::explorer;
 use crate::features::gallery::strings::NEXT;
 use crate::state::explorer::{Draft, ExplorerMsg};
 use crate::state::story_index::next_challenge;
+use crate::tools::explorer;
 use crate::ui::context::RenderContext;
 
 pub fn challenge(context: &RenderContext) -> Html {

@@ -7,12 +7,13 @@ use yew::prelude::*;
 
 use crate::features::comparison::sides;
 use crate::features::panels::header::title;
-use crate::features::{editor, imported_trace, ring, story};
+use crate::features::{editor, ring, story};
 use crate::shell::app::{details, panels, question, stage, strings as words, timeline_tab};
 use crate::state::model::RunSource;
 use crate::state::panels::{PanelMsg, Sheet};
 use crate::state::selection::Tool;
 use crate::state::settings::Layout;
+use crate::tools::imported_trace;
 use crate::ui::context::RenderContext;
 use crate::ui::strings;
 

@@ -8,14 +8,14 @@ use splitbrain_experiment::table::Batch;
 use splitbrain_presentation::worker_message::{decode, encode};
 use web_sys::Worker;
 
-use crate::features::experiments::job::{Reply, Request, SharedJob, SlicedRun};
-use crate::features::experiments::state::active_job;
 use crate::shell::browser::experiment_worker;
 use crate::shell::browser::spawn::{WorkerEvent, post, spawn};
 use crate::shell::browser::time_slices::now;
 use crate::shell::browser::window::later;
 use crate::shell::store::Store;
 use crate::state::experiments::ExperimentMsg;
+use crate::tools::experiments::job::{Reply, Request, SharedJob, SlicedRun};
+use crate::tools::experiments::state::active_job;
 
 const SLICE_MS: f64 = 12.0;
 /// The least time between two updates of the plots.

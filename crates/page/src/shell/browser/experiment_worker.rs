@@ -11,8 +11,8 @@ use wasm_bindgen::JsCast;
 use wasm_bindgen::closure::Closure;
 use web_sys::{DedicatedWorkerGlobalScope, MessageEvent};
 
-use crate::features::experiments::job::{Reply, Request};
 use crate::shell::browser::worker::{READY, post};
+use crate::tools::experiments::job::{Reply, Request};
 
 /// The name that the page gives to such a worker.
 pub const NAME: &str = "experiment";

@@ -8,8 +8,6 @@ use splitbrain_presentation::search_job::{SearchReport, SearchRequest};
 use wasm_bindgen::closure::Closure;
 use web_sys::Worker;
 
-use crate::features::explorer::engine::Engine;
-use crate::features::explorer::strings::SCRIPT_NEEDS_WORKER;
 use crate::shell::browser::boot;
 use crate::shell::browser::spawn::{WorkerEvent, post, spawn};
 use crate::shell::browser::time_slices::TimeSlices;
@@ -21,6 +19,8 @@ use crate::state::editor::EditorMsg;
 use crate::state::explorer::ExplorerMsg;
 use crate::state::model::Run;
 use crate::state::msg::Msg;
+use crate::tools::explorer::engine::Engine;
+use crate::tools::explorer::strings::SCRIPT_NEEDS_WORKER;
 
 /// The length of a slice on the main thread, so that the page can be drawn in between.
 const SLICE_MS: f64 = 8.0;

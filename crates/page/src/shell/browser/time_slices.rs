@@ -8,8 +8,8 @@ use splitbrain_presentation::search_job::{SearchReport, SearchRequest};
 use wasm_bindgen::closure::Closure;
 use wasm_bindgen::prelude::wasm_bindgen;
 
-use crate::features::explorer::engine::Work;
 use crate::shell::chunks::{self, EDITING, EXPLORE};
+use crate::tools::explorer::engine::Work;
 
 #[wasm_bindgen]
 extern "C" {

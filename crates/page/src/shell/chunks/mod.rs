@@ -29,12 +29,10 @@ use splitbrain_presentation::search_job::{SearchReport, SearchRequest};
 use splitbrain_search::glossary::{anchor_of, definition, mentions};
 
 use crate::features::comparison::{self, side_rows};
-use crate::features::explorer::engine::{self, Engine, ScenarioLinks};
 use crate::features::sharing::{gif_encoder, import_export};
 use crate::features::{
-    self, code, dialogs, editor, edits, experiments, explorer, faults, figure, gallery, grid,
-    imported_history, imported_trace, lanes, logs, pictures, ring, search, selection, servers,
-    story,
+    self, dialogs, editor, edits, faults, figure, gallery, grid, lanes, logs, pictures, ring,
+    search, selection, story,
 };
 use crate::shell::app::{details, full_page, modal, panels, stage, timeline_tab};
 #[cfg(all(browser, not(test)))]
@@ -48,6 +46,9 @@ use crate::shell::{host_events, input, keyboard};
 use crate::state::imported_file::TRACE_ADDRESS;
 use crate::state::model::Model;
 use crate::state::sharing::StartGif;
+use crate::tools::explorer;
+use crate::tools::explorer::engine::{self, Engine, ScenarioLinks};
+use crate::tools::{code, experiments, imported_history, imported_trace, servers};
 use crate::ui::context::{
     CodeViews, DrawGallery, DrawSide, EditingViews, EditorViews, ExperimentViews, FullPageViews,
     GridViews, LaneViews, LoadedViews, LogViews, RingViews, SearchViews, TextViews, TraceViews,

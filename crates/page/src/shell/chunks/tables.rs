@@ -13,8 +13,6 @@ use splitbrain_presentation::player::{LocalizedText, Picture, Player};
 use splitbrain_render::story::explanation::Explain;
 use splitbrain_scenario::scenario::Scenario;
 
-use crate::features::explorer::engine::ScenarioLinks;
-use crate::features::imported_history::open as history;
 use crate::features::lanes::next_break::NextBreak;
 use crate::features::sharing::exports::ExportTrace;
 use crate::features::sharing::import_export::WriteLink;
@@ -32,6 +30,8 @@ use crate::state::{
     comparison, editor, edits, experiments, explorer, faults, grid, imported_history,
     imported_trace, lanes, panels, playback, ring, selection, sharing, story,
 };
+use crate::tools::explorer::engine::ScenarioLinks;
+use crate::tools::imported_history::open as history;
 use crate::ui::context::{
     CodeViews, DrawBesideNodes, DrawPage, DrawSide, EditingViews, ExperimentViews, FullPageViews,
     GridViews, LaneViews, LogViews, TextViews, TraceViews, ViewingViews,

@@ -10,9 +10,9 @@ use splitbrain_testkit::repo_path;
 use super::headless::Page;
 use super::text_scenario::released;
 use super::{opened, update};
-use crate::features::servers::state::{Field, ServersMsg, shown};
 use crate::state::model::Place;
 use crate::state::msg::{Cmd, Msg};
+use crate::tools::servers::state::{Field, ServersMsg, shown};
 use crate::ui::platform::Platform;
 
 const AFTER: Field = Field::Servers(1);

@@ -12,14 +12,14 @@ use std::rc::{Rc, Weak};
 use splitbrain_runner::worker::Reply;
 use yew::platform::spawn_local;
 
-use crate::features::code::msg::CodeMsg;
-use crate::features::code::pool::{Action, Pool, TICK_MS, WorkerId};
-use crate::features::code::work::{Build, Channel, Command, Event, Failure};
 use crate::shell::browser::code::worker::CodeWorker;
 use crate::shell::browser::files;
 use crate::shell::browser::window::{document, later};
 use crate::shell::store::Store;
 use crate::state::msg::Opaque;
+use crate::tools::code::msg::CodeMsg;
+use crate::tools::code::pool::{Action, Pool, TICK_MS, WorkerId};
+use crate::tools::code::work::{Build, Channel, Command, Event, Failure};
 
 /// Progress reports and the results of seeds are batched for this long, so that the page is not
 /// redrawn for each.

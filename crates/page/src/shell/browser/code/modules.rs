@@ -6,9 +6,9 @@ use std::rc::Rc;
 use js_sys::Array;
 use wasm_bindgen::JsValue;
 
-use crate::features::code::remembered::{from_key, kept, key};
-use crate::features::code::work::{Module, Remembered};
 use crate::shell::browser::code::web::{body, call, global, property, response};
+use crate::tools::code::remembered::{from_key, kept, key};
+use crate::tools::code::work::{Module, Remembered};
 
 const CACHE: &str = "splitbrain.modules";
 

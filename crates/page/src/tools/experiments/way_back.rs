@@ -1,0 +1,55 @@
+//! The bar above a run that was opened from a plot.
+
+use splitbrain_draw::memo::memo_with_hooks;
+use yew::functional::Hook;
+use yew::prelude::*;
+
+use crate::state::experiments::ExperimentMsg;
+use crate::state::model::Model;
+use crate::tools::experiments::state::State;
+use crate::tools::experiments::strings as words;
+use crate::ui::context::UiContext;
+use crate::ui::controls::icon::{Icon, picture};
+
+const ID: &str = "way-back";
+
+#[derive(PartialEq)]
+struct BarProps {
+    ui: UiContext,
+    text: String,
+}
+
+pub fn way_back(ui: &UiContext, model: &Model) -> Html {
+    let is_point = |state: &&State| state.point.is_some() && state.point == model.story.opened;
+    let Some(state) = State::of(model).filter(is_point) else { return Html::default() };
+    // An edited run is no longer the one that was measured.
+    let is_measured = model.run().is_some_and(|run| run.whole == state.point);
+    let seed = state.point.as_ref().map(|point| point.seed);
+    let mark = state.selected.filter(|mark| is_measured && Some(mark.seed) == seed);
+    let text = mark.and_then(|mark| state.plot.describe(mark, ui.lang)).unwrap_or_default();
+    let props = BarProps { ui: ui.clone(), text };
+    memo_with_hooks(ID.into(), |props, ctx| use_bar(props).run(ctx), props)
+}
+
+#[hook]
+fn use_bar(props: &BarProps) -> Html {
+    let ui = &props.ui;
+    // The focus was on the plot, which is gone.
+    let platform = ui.platform.clone();
+    use_effect_with((), move |()| platform.focus(ID));
+    html! {
+        <nav id={ID} class="way-back" tabindex="-1" aria-label={ui.t(words::FROM_EXPERIMENT)}>
+            { styles() }
+            <button type="button" class="small" onclick={ui.on_click(ExperimentMsg::Returned)}>
+                { picture(Icon::Back) }{ ui.t(words::BACK) }
+            </button>
+            <span>{ &props.text }</span>
+        </nav>
+    }
+}
+
+/// Returns the `<style>` element of experiments. The CSS ships in this chunk to keep it out of the
+/// first download.
+pub fn styles() -> Html {
+    html! { <style>{ include_str!("../../../../../www/styles/experiments.css") }</style> }
+}

@@ -1,0 +1,58 @@
+//! The layout of the view: the form beside the answer, or above it on a phone.
+
+use yew::prelude::*;
+
+use crate::features::notices::banner::banner;
+use crate::features::panels::header;
+use crate::features::ring::strings::YOUR_SERVERS;
+use crate::features::sharing::embeds::{Copyable, copyable};
+use crate::state::model::Model;
+use crate::state::sharing::Copied;
+use crate::tools::servers::answer_view::answer;
+use crate::tools::servers::form_view::form;
+use crate::tools::servers::state::{Servers, shown};
+use crate::tools::servers::strings as words;
+use crate::ui::context::UiContext;
+use crate::ui::strings::sentences;
+
+pub fn page(ui: &UiContext, model: &Model, styles: &'static str) -> Html {
+    let Some(servers) = shown(model) else { return Html::default() };
+    let title = html! { <div class="crumb"><b>{ ui.t(YOUR_SERVERS) }</b></div> };
+    let parts = header::Parts { title, ..Default::default() };
+    let manual = ui.platform.docs().map(|docs| sentences::chapter(&docs, "your-servers", ui.lang));
+    html! {
+        <>
+            <style>{ AttrValue::Static(styles) }</style>
+            { header::top(ui, model.settings.layout, parts) }
+            { banner(ui, model) }
+            <main class="your-servers">
+                <div class="servers-form">
+                    <h1>{ ui.t(words::TITLE) }</h1>
+                    <p class="hint">
+                        { ui.t(words::INTRO) }{ " " }
+                        if let Some(href) = manual {
+                            <a {href} target="_blank">{ ui.t(words::FORMATS) }</a>
+                        }
+                    </p>
+                    { form(ui, servers) }
+                </div>
+                <section class="servers-result" aria-label={ui.t(words::RESULT)}>
+                    { answer(ui, servers) }
+                    { link(ui, servers, model.copied) }
+                </section>
+            </main>
+        </>
+    }
+}
+
+fn link(ui: &UiContext, servers: &Servers, copied: Option<Copied>) -> Html {
+    let field = Copyable { ui, label: words::LINK, what: Copied::Link, rows: 1, copied };
+    html! {
+        if let Some(payload) = &servers.reading.link {
+            { copyable(&field, &format!("{}#{payload}", ui.platform.address())) }
+            <p class="hint">{ ui.t(words::LINK_HINT) }</p>
+        } else if servers.reading.errors.is_empty() {
+            <p class="hint">{ ui.t(words::NO_LINK) }</p>
+        }
+    }
+}
