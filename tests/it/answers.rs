@@ -11,11 +11,11 @@ mod thorough {
     use splitbrain_base::lang::Lang;
     use splitbrain_judge::operation::Action;
     use splitbrain_presentation::ledger::Request;
-    use splitbrain_presentation::narration::Note;
     use splitbrain_presentation::narration::answer::{RequestFate, fate};
     use splitbrain_presentation::narration::counts::{Absence, Standing, Tally};
     use splitbrain_presentation::narration::highlights::counts::tallies;
     use splitbrain_presentation::narration::requests::client_requests;
+    use splitbrain_presentation::notes::Note;
     use splitbrain_presentation::player::{
         EventCategory, MessageEnd, MessageView, Moment, Player, Status,
     };

@@ -17,22 +17,20 @@ pub mod lessons;
 mod rule_searches;
 pub mod sandboxes;
 pub mod scripts;
+mod searches;
 pub mod snapshots;
 
 use std::any::Any;
 
 use splitbrain_base::chunk;
 use splitbrain_base::chunk::{Chunk, File};
-use splitbrain_explorer::settings::Settings;
 use splitbrain_presentation::comparison::Played;
 use splitbrain_presentation::dyn_protocol::DynProtocol;
 use splitbrain_presentation::dyn_protocol::value::DebugText;
-use splitbrain_presentation::model_check::{self, ModelCheck};
 use splitbrain_presentation::playback::deferred::Deferred;
 use splitbrain_presentation::playback::{self, Playback};
 use splitbrain_presentation::player::Player;
 use splitbrain_presentation::protocol_view::ProtocolView;
-use splitbrain_presentation::violation_search::{self, SearchScope, ViolationSearch};
 use splitbrain_protocols::atomic_commit::paxos_commit::PaxosCommit;
 use splitbrain_protocols::atomic_commit::three_phase::ThreePhase;
 use splitbrain_protocols::atomic_commit::two_phase::TwoPhase;
@@ -75,6 +73,7 @@ pub use self::experiments::{
     read_experiment, run_batch, validate_experiment, variables,
 };
 pub use self::rule_searches::rule_search;
+pub use self::searches::{model_check, search_violation};
 
 /// A visitor that [`for_each_protocol`] calls with each protocol's concrete type, for instance to
 /// run a generic test.
@@ -199,9 +198,11 @@ pub const FIRST: &str = Paxos::ID;
 /// The contents of a protocol's code chunk: its description and its constructor.
 pub struct Part {
     info: ProtocolInfo,
-    /// Builds the protocol from a scenario's parameters.
-    make: fn(&Params) -> Result<DynProtocol, ParamError>,
+    make: Constructor,
 }
+
+/// Builds a protocol from a scenario's parameters.
+pub type Constructor = fn(&Params) -> Result<DynProtocol, ParamError>;
 
 /// The lists of a protocol's gallery.
 type Entries = &'static [&'static [Entry]];
@@ -479,46 +480,14 @@ pub fn setup_of(scenario: &Scenario) -> Result<SimulationConfig<DynProtocol>, Sc
 }
 
 /// Builds the scenario's protocol from its parameters, with its type erased.
-fn protocol_of(scenario: &Scenario) -> Result<DynProtocol, ScenarioError> {
+pub fn protocol_of(scenario: &Scenario) -> Result<DynProtocol, ScenarioError> {
+    constructor(scenario)?(&scenario.params).map_err(ScenarioError::Param)
+}
+
+/// Returns the constructor of the scenario's protocol.
+pub fn constructor(scenario: &Scenario) -> Result<Constructor, ScenarioError> {
     let unknown = || ScenarioError::UnknownProtocol { id: scenario.protocol.to_string() };
-    let part = parts().find(|part| part.info.id == scenario.protocol).ok_or_else(unknown)?;
-    (part.make)(&scenario.params).map_err(ScenarioError::Param)
-}
-
-/// Starts a search of every schedule within `scope` for a violation of a property.
-pub fn search_violation(
-    scenario: &ValidScenario,
-    scope: SearchScope,
-    settings: Settings,
-) -> Result<Box<dyn ViolationSearch>, ScenarioError> {
-    let id = scenario.protocol;
-    match parts().find(|part| part.info.id == id) {
-        Some(part) => violation_search::start(&search_start(scenario), part.make, scope, settings),
-        None => Err(ScenarioError::UnknownProtocol { id: id.to_string() }),
-    }
-}
-
-/// Starts model checking the scenario, which gives a verdict for each property within `scope`.
-pub fn model_check(
-    scenario: &ValidScenario,
-    scope: SearchScope,
-    settings: Settings,
-) -> Result<Box<dyn ModelCheck>, ScenarioError> {
-    let id = scenario.protocol;
-    match parts().find(|part| part.info.id == id) {
-        Some(part) => model_check::start(&search_start(scenario), part.make, scope, settings),
-        None => Err(ScenarioError::UnknownProtocol { id: id.to_string() }),
-    }
-}
-
-/// Returns the scenario from which a search starts. It keeps its gallery entry (`base`) only if
-/// that is a challenge or an exercise, whose answers are judged by the entry. Otherwise a
-/// counterexample is a scenario of its own, based at most on the entry's sandbox.
-fn search_start(scenario: &Scenario) -> Scenario {
-    let entry = scenario.base.and_then(entry);
-    let entry = entry.filter(|entry| entry.challenge.is_some() || entry.is_exercise);
-    let base = entry.map(|entry| entry.id).or_else(|| sandboxes::bare_base(scenario));
-    Scenario { base, ..scenario.clone() }.unnamed()
+    Ok(parts().find(|part| part.info.id == scenario.protocol).ok_or_else(unknown)?.make)
 }
 
 /// Builds the protocol `P` and erases its type, so that the code which uses it is compiled once for

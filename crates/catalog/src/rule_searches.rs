@@ -1,6 +1,7 @@
 //! The searches that show why a rule is needed, from the protocols' `searches.txt`.
 
-use splitbrain_presentation::model_check::report::{RuleOff, RuleSearch};
+use splitbrain_presentation::model_check::report::RuleSearch;
+use splitbrain_presentation::script::warning::RuleOff;
 use splitbrain_protocols::listing::RULE_SEARCHES;
 use splitbrain_scenario::registry::ProtocolInfo;
 

@@ -11,8 +11,6 @@ use splitbrain_sim::protocol::NodeId;
 use splitbrain_sim::time::Time;
 use splitbrain_stage::CutLink;
 
-use crate::violation_shares::ViolationShare;
-
 pub const DIAGRAM: StaticText = StaticText::new(
     "Timeline. Use the up and down arrow keys to step through events.",
     "时间线。按上下方向键逐个查看事件。",
@@ -150,15 +148,6 @@ fn what(kind: EventCategory) -> StaticText {
         EventCategory::Missed => StaticText::new("fault with no effect", "未起作用的故障"),
         EventCategory::Logged => StaticText::new("logged", "记录"),
     }
-}
-
-pub fn share(share: ViolationShare, lang: Lang) -> String {
-    let ViolationShare { from, broken, of, .. } = share;
-    text!(
-        lang,
-        "from {from} ms: {broken} of {of} random continuations end in a violation",
-        "自 {from} ms：{of} 次随机后续运行中有 {broken} 次违反不变式"
-    )
 }
 
 /// The description of a link that is cut in one direction or in both.

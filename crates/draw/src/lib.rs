@@ -35,4 +35,3 @@ pub mod surface;
 pub mod svg;
 pub mod symbols;
 pub mod timeline;
-pub mod violation_shares;

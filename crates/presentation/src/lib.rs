@@ -39,6 +39,7 @@ pub mod model_check;
 pub mod naming;
 pub mod narration;
 pub mod notation;
+pub mod notes;
 pub mod pace;
 mod palette;
 pub mod picture;

@@ -6,8 +6,6 @@
 use splitbrain_sim::sort::sort_by_number;
 use splitbrain_sim::time::Time;
 
-use crate::diagram::content::{Content, Revealed};
-use crate::diagram::overview::Overview;
 use crate::grid_threshold::shows_grid;
 use crate::narration::Narration;
 use crate::narration::highlights::{Highlights, Rank};
@@ -125,18 +123,6 @@ impl Pace {
         };
         (from, from_ms, us_per_ms)
     }
-}
-
-/// The content of a timeline without what happens inside its folds.
-pub fn folded_content(
-    player: &dyn Player,
-    overview: &Overview,
-    revealed: &Revealed,
-    range: Period,
-    marks_max: usize,
-    folds: &[Skip],
-) -> Content {
-    Content::outside(folds, player, overview, revealed, range, marks_max)
 }
 
 /// Whether the run is drawn as a grid of beliefs. There, gossip takes seconds and single messages

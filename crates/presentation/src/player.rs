@@ -298,3 +298,8 @@ pub struct Moment {
     pub applied: u32,
     pub time: Time,
 }
+
+/// The position behind all events up to a time.
+pub fn moment_at(player: &dyn Player, time: Time) -> Moment {
+    Moment { applied: player.events_until(time), time }
+}

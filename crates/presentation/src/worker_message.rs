@@ -3,8 +3,9 @@
 //! Both ends are the same build, so the format may change at any time. The page calls these
 //! functions only through chunks, which keeps `serde` out of its first download.
 
-use serde::Serialize;
 use serde::de::DeserializeOwned;
+use serde::{Deserialize, Serialize};
+use splitbrain_base::lang::LocalizedText;
 
 /// Serialises a message.
 ///
@@ -18,4 +19,12 @@ pub fn encode<T: Serialize>(message: &T) -> String {
 /// Parses the output of [`encode`]; `None` if the text is damaged or of another type.
 pub fn decode<T: DeserializeOwned>(text: &str) -> Option<T> {
     serde_json::from_str(text).ok()
+}
+
+/// `splitbrain-base` does not depend on `serde`, so its text is mirrored here.
+#[derive(Serialize, Deserialize)]
+#[serde(remote = "LocalizedText")]
+pub struct TextDef {
+    en: String,
+    zh: String,
 }

@@ -2,10 +2,9 @@
 
 use splitbrain_draw::figure::player::Frame;
 use splitbrain_presentation::narration::reading;
-use splitbrain_presentation::player::{Moment, Player};
+use splitbrain_presentation::player::{Moment, Player, moment_at};
 use splitbrain_sim::time::Time;
 
-use crate::display::moment_at;
 use crate::player::Playing;
 use crate::story::figure_notes::{self, Reading, reading_at};
 

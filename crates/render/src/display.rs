@@ -1,7 +1,7 @@
 //! The display options in a link's query, as far as they change a picture.
 
 use percent_encoding::percent_decode_str;
-use splitbrain_presentation::player::{Moment, Player};
+use splitbrain_presentation::player::{Moment, Player, moment_at};
 use splitbrain_sim::time::Time;
 use splitbrain_timeline::axis::Axis;
 
@@ -42,11 +42,6 @@ pub fn without_query(text: &str) -> &str {
         Some(hash) if text.starts_with('?') => &text[hash..],
         _ => text,
     }
-}
-
-/// The position behind all events up to a time.
-pub fn moment_at(player: &dyn Player, time: Time) -> Moment {
-    Moment { applied: player.events_until(time), time }
 }
 
 #[derive(Clone, Debug, Default, PartialEq, Eq)]

@@ -4,13 +4,13 @@ use splitbrain_base::lang::Lang;
 use splitbrain_draw::figure::Drawings;
 use splitbrain_experiment::valid::ValidExperiment;
 use splitbrain_presentation::narration::Narration;
-use splitbrain_presentation::player::Player;
+use splitbrain_presentation::player::{Player, moment_at};
 use splitbrain_presentation::writer_names::named_note;
 use splitbrain_scenario::link::comments::without_comments;
 use splitbrain_sim::time::Time;
 use splitbrain_timeline::axis::Axis;
 
-use crate::display::{DisplayOptions, moment_at};
+use crate::display::DisplayOptions;
 use crate::options::Options;
 use crate::player::{Playing, Side};
 use crate::plot::{self, Results};

@@ -11,7 +11,7 @@ use splitbrain_presentation::lanes::Clients;
 use splitbrain_presentation::narration::Narration;
 use splitbrain_presentation::narration::answer::Answer;
 use splitbrain_presentation::narration::words::property_name;
-use splitbrain_presentation::player::{Moment, Player};
+use splitbrain_presentation::player::{Moment, Player, moment_at};
 use splitbrain_presentation::writer_names::named_note;
 use splitbrain_scenario::comparison::SIDES_MAX;
 use splitbrain_scenario::scenario::Scenario;
@@ -19,7 +19,7 @@ use splitbrain_sim::protocol::PropertyKind;
 use splitbrain_sim::time::Time;
 use splitbrain_timeline::axis::Axis;
 
-use crate::display::{DisplayOptions, moment_at};
+use crate::display::DisplayOptions;
 use crate::options::Options;
 use crate::picture::Picture;
 use crate::story::cues::{is_told_by_timeline, notes_on_side, scenes_on_side, with_answers};

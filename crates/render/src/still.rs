@@ -5,14 +5,14 @@ use splitbrain_base::text;
 use splitbrain_draw::figure::{Drawings, Figure, FigureKind, sides};
 use splitbrain_draw::timeline::image::{early_end, has_rows};
 use splitbrain_presentation::grid::GridChoice;
+use splitbrain_presentation::narration::Narration;
 use splitbrain_presentation::narration::scene::Scene;
-use splitbrain_presentation::narration::{Narration, Note};
-use splitbrain_presentation::player::Moment;
+use splitbrain_presentation::notes::Note;
+use splitbrain_presentation::player::{Moment, moment_at};
 use splitbrain_scenario::scenario::Scenario;
 use splitbrain_sim::time::Time;
 use splitbrain_timeline::axis::{Axis, LANES_MAX, lanes_fit};
 
-use crate::display::moment_at;
 use crate::options::{Options, View};
 use crate::picture::Picture;
 use crate::player::Side;

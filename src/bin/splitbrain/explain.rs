@@ -5,7 +5,8 @@ use std::io::Write;
 use splitbrain::scenario::json::Json;
 use splitbrain::sim::time::Time;
 use splitbrain_base::lang::LocalizedText;
-use splitbrain_presentation::narration::{Note, ViolationStory};
+use splitbrain_presentation::narration::ViolationStory;
+use splitbrain_presentation::notes::Note;
 use splitbrain_render::run::Run;
 use splitbrain_render::story::telling::Told;
 

@@ -11,10 +11,11 @@ use splitbrain::presentation::model_check::assumptions::typed_budget;
 use splitbrain::presentation::model_check::counterexample::Counterexample;
 use splitbrain::presentation::model_check::details::{Caution, Explanation};
 use splitbrain::presentation::model_check::report::{
-    CheckReport, Expectation, Method, PropertyResult, RuleOff, RuleSearch, Unchecked, Verdict,
+    CheckReport, Expectation, Method, PropertyResult, RuleSearch, Unchecked, Verdict,
 };
 use splitbrain::presentation::model_check::verdict_line::Overall;
 use splitbrain::presentation::model_check::{Activity, ModelCheck, words};
+use splitbrain::presentation::script::warning::RuleOff;
 use splitbrain::presentation::violation_search::SearchScope;
 use splitbrain::scenario::link;
 use splitbrain::scenario::scenario::{Scenario, Story};

@@ -4,7 +4,8 @@ use splitbrain_catalog as catalog;
 use splitbrain_explorer::budget::Budget;
 use splitbrain_explorer::settings::Settings;
 use splitbrain_presentation::measures::Measure::{self, Accused, All, First, Recovery};
-use splitbrain_presentation::model_check::report::{CheckReport, Verdict, WarningKind};
+use splitbrain_presentation::model_check::report::{CheckReport, Verdict};
+use splitbrain_presentation::script::warning::WarningKind;
 use splitbrain_presentation::violation_search::SearchScope;
 use splitbrain_scenario_testkit::runs::{open, valid, violated};
 

@@ -4,7 +4,8 @@
 use splitbrain_base::lang::Lang;
 use splitbrain_base::text;
 use splitbrain_layout::Size;
-use splitbrain_presentation::narration::Note;
+use splitbrain_layout::font::Font;
+use splitbrain_presentation::notes::Note;
 use splitbrain_presentation::player::Player;
 use splitbrain_presentation::writer_names::{named_cluster, with_names};
 use splitbrain_timeline::words::verdict;
@@ -12,7 +13,6 @@ use yew::prelude::*;
 
 use crate::figure::Figure;
 use crate::svg::px;
-use splitbrain_layout::font::Font;
 
 const LEFT: f64 = 16.0;
 const ROW: f64 = 18.0;

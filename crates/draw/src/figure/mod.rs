@@ -22,8 +22,8 @@ use splitbrain_presentation::diagram::hideable::HideableSet;
 use splitbrain_presentation::grid::GridChoice;
 use splitbrain_presentation::grid_threshold::shows_grid;
 use splitbrain_presentation::hidden::{Hidden, hide_in_view};
-use splitbrain_presentation::narration::Note;
 use splitbrain_presentation::narration::scene::{Scene, emphasized};
+use splitbrain_presentation::notes::Note;
 use splitbrain_presentation::player::{Moment, Player};
 use splitbrain_sim::time::Time;
 use splitbrain_stage::plan::Arrangement;
@@ -282,7 +282,7 @@ fn stacked((upper, size): (Html, Size), (lower, below): (Html, Size)) -> (Html, 
 }
 
 /// The SVG file around a drawing.
-pub(crate) struct Document<'a> {
+pub struct Document<'a> {
     pub size: Size,
     /// The custom property with the background color.
     pub ground: &'a str,
@@ -292,7 +292,7 @@ pub(crate) struct Document<'a> {
 }
 
 impl Document<'_> {
-    pub(crate) fn svg(&self, drawing: &Html, styles: &[&str]) -> String {
+    pub fn svg(&self, drawing: &Html, styles: &[&str]) -> String {
         let sheet = Sheet::parse(styles);
         self.around(&with_own_ids(&write(drawing, &sheet, self.theme)), &sheet)
     }

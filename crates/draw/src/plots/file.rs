@@ -7,6 +7,7 @@ use splitbrain_layout::Size;
 use splitbrain_layout::plots::{PlotSpec, layout};
 use yew::prelude::*;
 
+use crate::figure::player::plot::with_result;
 use crate::figure::{Document, PALETTE};
 use crate::plots::{STYLES, shapes};
 
@@ -39,8 +40,21 @@ impl PlotFigure<'_> {
         document.svg(drawing, &[PALETTE, STYLES])
     }
 
+    /// Returns the SVG document of a saved player, in which `result` is the note and `runs` stands
+    /// for the time.
+    pub fn as_player(&self, height: f64, result: &str, runs: &str) -> Option<String> {
+        let PlotFigure { width, theme, payload, .. } = *self;
+        let (size, title) = (Size::new(width, height), &self.drawing().2);
+        let document = Document { size, ground: "--panel", theme, title, payload };
+        let plot = |room: Size| {
+            let (drawing, size, _) = PlotFigure { width: room.width, ..*self }.drawing();
+            Some((drawing, size))
+        };
+        with_result(&document, &plot, STYLES, result, runs)
+    }
+
     /// The plot with its margin, its size, and the title of the file.
-    pub(crate) fn drawing(&self) -> (Html, Size, String) {
+    fn drawing(&self) -> (Html, Size, String) {
         let PlotFigure { data, kind, statistic, selected, lang, .. } = *self;
         let width = self.width - 2.0 * MARGIN;
         let scene = layout(&PlotSpec { data, kind, statistic, selected, width, lang });

@@ -24,7 +24,7 @@ use crate::surface::{SurfaceHandle, use_size};
 use crate::svg::{is_press, px};
 
 /// Part of this code rather than of the page's style sheet, which every visitor downloads.
-pub(crate) const STYLES: &str = include_str!("../../../../www/styles/plots.css");
+const STYLES: &str = include_str!("../../../../www/styles/plots.css");
 /// The width until the container is measured, in px.
 const FIRST_WIDTH: f64 = 640.0;
 const WIDTH_MIN: f64 = 200.0;

@@ -31,7 +31,6 @@ use splitbrain_presentation::diagram::content::{Content, Revealed};
 use splitbrain_presentation::diagram::overview::Overview;
 use splitbrain_presentation::narration::dead_end::DeadEnd;
 use splitbrain_presentation::narration::schedule::{Skip, TimeScale};
-use splitbrain_presentation::pace::folded_content;
 use splitbrain_presentation::player::{ClusterInfo, Cone, Hue, MessageView, Player};
 use splitbrain_sim::protocol::NodeId;
 use splitbrain_sim::time::Time;
@@ -95,7 +94,7 @@ impl WindowRequest {
     pub fn answer(&self, player: &dyn Player) -> Content {
         let WindowRequest { from, to, marks_max, overview, revealed, folds, .. } = self;
         let mut content =
-            folded_content(player, overview, revealed, (*from, *to), *marks_max, folds);
+            Content::outside(folds, player, overview, revealed, (*from, *to), *marks_max);
         if self.lang == Lang::Zh {
             player.translate_records(&mut content.window);
         }

@@ -66,7 +66,7 @@ fn others(scenario: &Scenario) -> [Fixed; 3] {
     };
     let time = |us| (print_time(Time(us)), VariableKind::Latency);
     let share = (scenario.network.default.duplication_ppm.to_string(), VariableKind::Loss);
-    let (forced, lazy) = (time(vary::mean_us(scenario.disk.force)), time(scenario.disk.lazy_us));
+    let (forced, lazy) = (time(scenario.disk.force.mean_us()), time(scenario.disk.lazy_us));
     [
         fixed(Other::Duplication, "net.dup", ("Message duplication", "消息重复率"), share),
         fixed(Other::ForcedWrite, "disk.forced", ("Forced write (ms)", "强制写入（毫秒）"), forced),

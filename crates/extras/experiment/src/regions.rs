@@ -10,7 +10,6 @@ use splitbrain_sim::world::network::{Latency, LinkConfig, Network};
 use crate::error::ExperimentError;
 use crate::link::values::number;
 use crate::nodes::ranks;
-pub use crate::vary::mean_us;
 
 pub(crate) const KEY: &str = "regions";
 pub const COUNT_MAX: u32 = 9;

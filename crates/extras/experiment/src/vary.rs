@@ -72,7 +72,7 @@ pub fn variables(
         variables.push(Variable { key, title, present, kind: VariableKind::Constant(name) });
     }
     let link = scenario.network.default;
-    let latency = print_time(Time(mean_us(link.latency)));
+    let latency = print_time(Time(link.latency.mean_us()));
     let network = [
         (LATENCY, ("Mean latency (ms)", "平均延迟（毫秒）"), latency, VariableKind::Latency),
         (LOSS, ("Message loss", "丢包率"), link.loss_ppm.to_string(), VariableKind::Loss),
@@ -237,17 +237,9 @@ pub(crate) fn apply(
     Ok(scenario)
 }
 
-pub fn mean_us(latency: Latency) -> u64 {
-    match latency {
-        Latency::Fixed { us } => us,
-        Latency::Uniform { min_us, max_us } => (min_us + max_us).div_ceil(2),
-        Latency::Exponential { min_us, mean_us } => min_us + mean_us,
-    }
-}
-
 /// Scales all links by one factor, so that the default link gets this mean.
 fn scale_latency(network: &mut Network, to_us: u64) -> Result<(), ExperimentError> {
-    let from_us = mean_us(network.default.latency);
+    let from_us = network.default.latency.mean_us();
     if from_us == 0 {
         return Err(ExperimentError::new(
             KEY,

@@ -3,7 +3,6 @@
 
 use std::rc::Rc;
 
-use splitbrain_draw::violation_shares::ViolationShare;
 use splitbrain_presentation::search_job::{
     Budget, Escape, Limits, Outcome, SearchReport, SearchRequest, SearchTask,
 };
@@ -109,6 +108,15 @@ pub struct Explorer {
     pub task: Option<Task>,
     /// For each sampled moment of the run, the share of continuations that violate a property.
     pub strip: Option<Rc<Vec<ViolationShare>>>,
+}
+
+/// The number of random futures that violate a property from a moment on.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct ViolationShare {
+    pub from: Time,
+    pub broken: u32,
+    pub of: u32,
+    pub escape: Escape,
 }
 
 /// A request to the explorer and its latest report.

@@ -3,13 +3,15 @@
 use std::rc::Rc;
 
 use splitbrain_base::lang::{Lang, LocalizedText};
+use splitbrain_presentation::narration::Narration;
 use splitbrain_presentation::narration::answer::Answer;
 use splitbrain_presentation::narration::ending::Ending;
 use splitbrain_presentation::narration::highlights::{Highlight, Highlights};
 use splitbrain_presentation::narration::reading::Named;
-use splitbrain_presentation::narration::scene::{Scene, note_on_violation, violation_stop};
+use splitbrain_presentation::narration::scene::Scene;
 use splitbrain_presentation::narration::schedule::{Schedule, TimeScale};
-use splitbrain_presentation::narration::{Narration, Note};
+use splitbrain_presentation::narration::stops::{note_on_violation, violation_stop};
+use splitbrain_presentation::notes::Note;
 use splitbrain_presentation::player::{MessageView, Moment, Picture};
 use splitbrain_render::story::consequence::Rerun;
 use splitbrain_render::story::cues::Asked;

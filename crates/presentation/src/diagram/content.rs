@@ -75,7 +75,7 @@ impl Content {
     }
 
     /// Like [`Content::new`], but omits the events inside `folds` and the messages that they send.
-    pub(crate) fn outside(
+    pub fn outside(
         folds: &[Skip],
         player: &dyn Player,
         overview: &Overview,

@@ -13,12 +13,12 @@ use crate::dyn_protocol::DynProtocol;
 use crate::dyn_protocol::erased::{Any, Displayable, Erased, with};
 use crate::dyn_protocol::typed_world::{TypedWorld, World};
 use crate::dyn_protocol::value::{self, OrDefault, Value};
-use crate::model_check::report::{RuleOff, Warning};
 use crate::protocol_view::ProtocolView;
 use crate::script::marks::NoteMark;
 use crate::script::requests::FormsByNode;
 use crate::script::run::{MessageWords, OpenGoals, RanPart, Recorded};
 use crate::script::view::{Doubt, GoalState, Restrictions, ScriptView, StatedFaultModel};
+use crate::script::warning::{RuleOff, Warning};
 use crate::shown::ShownMark;
 use crate::table::{Checks, Table};
 

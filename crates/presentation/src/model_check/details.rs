@@ -6,10 +6,11 @@ use splitbrain_base::{localized, text};
 
 use crate::model_check::counterexample::Counterexample;
 use crate::model_check::report::{
-    CheckReport, Expectation, Method, PropertyResult, Unchecked, Verdict, WarningKind,
+    CheckReport, Expectation, Method, PropertyResult, Unchecked, Verdict,
 };
 use crate::model_check::words;
 use crate::script::view::{Cause, Doubt};
+use crate::script::warning::WarningKind;
 
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
 pub struct Explanation {

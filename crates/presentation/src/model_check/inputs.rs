@@ -6,8 +6,9 @@ use splitbrain_scenario::scenario::{Scenario, TimedRequest};
 
 use crate::cluster_info::ClusterInfo;
 use crate::fault_words::node_name;
-use crate::model_check::report::{Requests, RuleOff};
+use crate::model_check::report::Requests;
 use crate::request_form::{briefly, read};
+use crate::script::warning::RuleOff;
 
 /// The most requests that a verdict names.
 const LISTED_MAX: usize = 4;

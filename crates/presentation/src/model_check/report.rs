@@ -13,6 +13,7 @@ pub use splitbrain_sim::world::action::ArbitraryBudget;
 use crate::model_check::assumptions::Implied;
 use crate::model_check::details::Explanation;
 use crate::script::view::Doubt;
+use crate::script::warning::{RuleOff, Warning};
 
 /// The verdicts so far. A property whose turn has not come is [`Unchecked::Unfinished`].
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
@@ -50,16 +51,8 @@ pub struct Bounds {
 pub struct Requests {
     pub count: usize,
     /// The first few, each with its node: `C1: transfer $30`.
-    #[serde(with = "crate::model_check::wire::TextDef")]
+    #[serde(with = "crate::worker_message::TextDef")]
     pub listed: LocalizedText,
-}
-
-#[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
-pub struct RuleOff {
-    pub key: String,
-    pub value: String,
-    #[serde(with = "crate::model_check::wire::TextDef")]
-    pub title: LocalizedText,
 }
 
 /// A search that is known to find a violation when a rule is off.
@@ -83,7 +76,7 @@ pub struct PropertyResult {
     pub index: Option<usize>,
     /// The name that programs match on.
     pub name: String,
-    #[serde(with = "crate::model_check::wire::TextDef")]
+    #[serde(with = "crate::worker_message::TextDef")]
     pub title: LocalizedText,
     /// A `sometimes` holds if a run reaches it, and is violated if none does.
     #[serde(with = "crate::model_check::wire::ExpectationDef")]
@@ -123,31 +116,6 @@ pub struct FoundRun {
     pub loop_from: Option<Time>,
     /// The link that plays it, with its story; `None` if it is too long for one.
     pub link: Option<String>,
-}
-
-/// A sign that the search covered less than its author may think.
-#[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
-pub struct Warning {
-    pub kind: WarningKind,
-    /// The line in the script, from 1.
-    pub line: Option<u32>,
-    /// In lower case, without a full stop.
-    #[serde(with = "crate::model_check::wire::TextDef")]
-    pub text: LocalizedText,
-}
-
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
-pub enum WarningKind {
-    /// A handler or a branch never ran.
-    NeverRan,
-    /// The budget allows a fault that could never happen.
-    UnusedFault,
-    /// The script handles requests but has no `ask` line.
-    NoRequests,
-    /// The script has no `search` line.
-    NoSearch,
-    /// The budget lets no timer fire, or too few for time to go on.
-    TimerBudget,
 }
 
 impl CheckReport {

@@ -4,8 +4,9 @@ use splitbrain_base::lang::StaticText;
 
 use crate::localized;
 use crate::model_check::invariants::Reach;
-use crate::model_check::report::{Budget, Warning, WarningKind};
+use crate::model_check::report::Budget;
 use crate::protocol_view::ProtocolView;
+use crate::script::warning::{Warning, WarningKind};
 
 /// Returns the warnings about a search. `has_budget` is false if neither script nor user gave a
 /// fault budget.

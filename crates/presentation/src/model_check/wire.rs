@@ -1,18 +1,10 @@
 //! The lower crates do not depend on `serde`, so the types that a report holds are mirrored here.
 
 use serde::{Deserialize, Serialize};
-use splitbrain_base::lang::LocalizedText;
 use splitbrain_explorer::model::Expectation;
 use splitbrain_explorer::verdict::{Unchecked, Verdict};
 use splitbrain_sim::assumptions::Assumptions;
 use splitbrain_sim::time::Span;
-
-#[derive(Serialize, Deserialize)]
-#[serde(remote = "LocalizedText")]
-pub struct TextDef {
-    en: String,
-    zh: String,
-}
 
 #[derive(Serialize, Deserialize)]
 #[serde(remote = "Expectation")]

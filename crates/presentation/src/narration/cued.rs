@@ -4,7 +4,8 @@ use splitbrain_scenario::scenario::Story;
 use splitbrain_sim::protocol::Property;
 
 use crate::narration::highlights::Highlights;
-use crate::narration::{self, Compared, Narration, Note};
+use crate::narration::{self, Compared, Narration};
+use crate::notes::Note;
 use crate::player::Player;
 
 /// [`narration::tell_run`], which does not look for the word “here”. `needs_broken_rule` is the

@@ -3,10 +3,11 @@
 use splitbrain_base::lang::{LocalizedText, StaticText};
 use splitbrain_sim::time::Time;
 
+use crate::narration::Narration;
 use crate::narration::ending_text::in_words;
 use crate::narration::last_note::{EndingContext, last_note};
 use crate::narration::outcome::{Purpose, choose};
-use crate::narration::{Narration, Note};
+use crate::notes::Note;
 use crate::player::Player;
 use crate::settling::{EndState, Settling, settling_with_state};
 

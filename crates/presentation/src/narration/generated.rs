@@ -3,7 +3,8 @@
 use splitbrain_scenario::annotation::is_written;
 use splitbrain_scenario::scenario::Story;
 
-use crate::narration::{Narration, Note};
+use crate::narration::Narration;
+use crate::notes::Note;
 
 /// Adds written notes to the generated ones. Each follows those of its event, which it comments on.
 pub(crate) fn merge(mut generated: Vec<Note>, written: Vec<Note>) -> Vec<Note> {

@@ -5,12 +5,13 @@ use splitbrain_base::localized;
 use splitbrain_sim::time::Time;
 
 use crate::final_state::FinalState;
+use crate::narration::Narration;
 use crate::narration::ending::Change;
 use crate::narration::ending_text::in_words;
 use crate::narration::news::before_aftermath;
 use crate::narration::noticed::noticed_violation;
 use crate::narration::outcome::{Outcome, Purpose, choose};
-use crate::narration::{Narration, Note};
+use crate::notes::Note;
 use crate::player::{Moment, Player};
 use crate::settling::{EndState, Settling};
 

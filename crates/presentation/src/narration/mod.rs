@@ -25,6 +25,7 @@ pub mod repetition;
 pub mod requests;
 pub mod scene;
 pub mod schedule;
+pub mod stops;
 pub mod told;
 pub(crate) mod traffic;
 pub mod unsent;
@@ -41,29 +42,11 @@ use crate::allowance::Allowance;
 use crate::narration::highlights::{Highlights, Rank};
 use crate::narration::node_action::KeptRule;
 pub use crate::narration::violation::{ReasonStep, ViolationStory};
+use crate::notes::{NOTE_LAG_US, Note};
 use crate::player::{Moment, Player};
 
 /// The most events that are compared between two runs.
 const COMPARED_MAX: u32 = 20_000;
-/// Authors place their notes at whole milliseconds, a little after the event that they mean.
-const NOTE_LAG_US: u64 = 2_000;
-
-/// A note, and the position of the playhead at which it is read.
-#[derive(Clone, Debug, PartialEq)]
-pub struct Note {
-    pub moment: Moment,
-    pub text: LocalizedText,
-    /// Whether the story's author wrote the note. Otherwise it is generated from the run's events.
-    pub by_author: bool,
-}
-
-impl Note {
-    /// Whether the note is a question, at which playback waits. The next note at the same time is
-    /// its answer.
-    pub fn is_question(&self) -> bool {
-        is_question(self.text.get(Lang::En))
-    }
-}
 
 /// The notes of one run.
 #[derive(Clone, Debug, Default, PartialEq)]

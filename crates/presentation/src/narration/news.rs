@@ -2,21 +2,13 @@
 
 use splitbrain_sim::protocol::NodeId;
 
-use crate::player::{EventCategory, MessageEnd, MessageView, Player};
+use crate::narration::unsent::dropped_message;
+use crate::player::{EventCategory, MessageEnd, Player};
 use crate::refusal::{Refusal, Rule, Weight};
 use crate::settling::{EndState, Settling};
 
 /// The most messages that are searched for the previous one of a kind on a link.
 const SEARCHED_MAX: u32 = 500;
-
-/// The message that a fault drops in `event`, if one does.
-pub(crate) fn dropped_message(player: &dyn Player, event: u32) -> Option<MessageView> {
-    let outline = player.outline(event)?;
-    if !outline.is_fault || outline.kind != EventCategory::Lost {
-        return None;
-    }
-    player.message(player.event_messages(event).0?)
-}
 
 /// If a fault drops a message in `event`, returns the previous event in which one dropped a message
 /// of that kind on that link, unless another has got through since.

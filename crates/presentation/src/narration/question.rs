@@ -1,6 +1,6 @@
 //! Where a question stands, so that its picture does not show its answer.
 
-use crate::narration::Note;
+use crate::notes::Note;
 use crate::player::{EventCategory, Moment, Player};
 
 /// Moves each question that shares its moment with its answer before the events of that instant.

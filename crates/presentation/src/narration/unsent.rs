@@ -4,7 +4,6 @@
 use splitbrain_sim::protocol::NodeId;
 use splitbrain_sim::time::Time;
 
-use crate::narration::news::dropped_message;
 use crate::player::{EventCategory, MessageEnd, MessageView, Player};
 
 /// The messages that a node sends to other nodes at exactly `time`, in the order of sending.
@@ -53,4 +52,13 @@ pub fn crash_of_drop(player: &dyn Player, event: u32) -> Option<u32> {
 /// The name of the kind of a message.
 pub fn kind_name(player: &dyn Player, message: &MessageView) -> &'static str {
     player.cluster().message_kinds.get(usize::from(message.kind)).map_or("", |kind| kind.name)
+}
+
+/// The message that a fault drops in `event`, if one does.
+pub fn dropped_message(player: &dyn Player, event: u32) -> Option<MessageView> {
+    let outline = player.outline(event)?;
+    if !outline.is_fault || outline.kind != EventCategory::Lost {
+        return None;
+    }
+    player.message(player.event_messages(event).0?)
 }

@@ -5,4 +5,5 @@ pub mod marks;
 pub mod requests;
 pub mod run;
 pub mod view;
+pub mod warning;
 pub mod words;

@@ -11,10 +11,10 @@ use splitbrain_sim::world::network::Network;
 use splitbrain_sim::world_view::WorldView;
 
 use crate::cluster_info::PropertyText;
-use crate::model_check::report::{RuleOff, Warning};
 use crate::script::marks::NoteMark;
 use crate::script::requests::FormsByNode;
 use crate::script::run::{MessageWords, OpenGoals, RanPart, Recorded};
+use crate::script::warning::{RuleOff, Warning};
 use crate::shown::ShownMark;
 use crate::table::{Checks, Table};
 
@@ -45,7 +45,7 @@ pub struct Doubt {
     pub line: u32,
     pub column: u32,
     /// In lower case, without a full stop.
-    #[serde(with = "crate::model_check::wire::TextDef")]
+    #[serde(with = "crate::worker_message::TextDef")]
     pub text: LocalizedText,
 }
 

@@ -4,13 +4,13 @@ use splitbrain_base::lang::{Lang, LocalizedText, StaticText};
 use splitbrain_base::text;
 use splitbrain_scenario::scenario::{Origin, Story, StoryNote};
 use splitbrain_scenario::set_phrases::{COUNTEREXAMPLE, FOUND};
-use splitbrain_sim::protocol::{Property, PropertyKind};
+use splitbrain_sim::protocol::PropertyKind;
 
 use crate::localized;
 use crate::narration::causes::with_causes;
 use crate::narration::own_notes;
 use crate::narration::words::{property_name, sentence};
-use crate::player::{ClusterInfo, ParamText, Player, ViolationView};
+use crate::player::{ParamText, Player, ViolationView};
 
 pub(crate) const IN_EVERY_SCHEDULE: StaticText = FOUND;
 pub(crate) const WITH_CLOCKS: StaticText = StaticText::new(
@@ -62,14 +62,6 @@ pub fn tell(
         origin: Origin::Counterexample { property: name.name(Lang::En).to_string() },
         ..Story::default()
     }
-}
-
-/// The property that the story of a counterexample is about. Its run may violate others, too.
-pub fn subject_of(story: &Story, cluster: &ClusterInfo) -> Option<Property> {
-    let Origin::Counterexample { property: name } = &story.origin else { return None };
-    let meant =
-        cluster.properties.iter().find(|known| known.text.name(Lang::En) == name.as_str())?;
-    Some(meant.property)
 }
 
 fn title(name: StaticText) -> LocalizedText {

@@ -3,13 +3,14 @@
 
 use splitbrain_base::lang::{Lang, LocalizedText};
 use splitbrain_base::localized;
+use splitbrain_presentation::narration::Narration;
 use splitbrain_presentation::narration::generated::written_notes;
 use splitbrain_presentation::narration::question::before_reactions;
 use splitbrain_presentation::narration::reading::named_nodes;
 use splitbrain_presentation::narration::scene::{Scene, Topic};
 use splitbrain_presentation::narration::told::{Cast, NamedKind};
-use splitbrain_presentation::narration::{Narration, Note};
-use splitbrain_presentation::player::{ClusterInfo, Moment, Player};
+use splitbrain_presentation::notes::Note;
+use splitbrain_presentation::player::{ClusterInfo, Moment, Player, moment_at};
 use splitbrain_presentation::writer_names::{named_note, with_ids};
 use splitbrain_protocols::listing::{Cue, STORY_CUES, StoryCues};
 use splitbrain_scenario::prediction::Prediction;
@@ -17,7 +18,6 @@ use splitbrain_scenario::scenario::{Scenario, StoryNote};
 use splitbrain_sim::protocol::NodeId;
 use splitbrain_sim::time::Time;
 
-use crate::display::moment_at;
 use crate::story::subject::entry_of;
 
 fn cues_of(story: &str) -> Option<&'static StoryCues> {

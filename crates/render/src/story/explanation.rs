@@ -11,7 +11,8 @@ use splitbrain_presentation::narration::cued::add_note;
 use splitbrain_presentation::narration::highlights::Highlights;
 use splitbrain_presentation::narration::highlights::counts::scan_counts;
 use splitbrain_presentation::narration::last_note::EndingContext;
-use splitbrain_presentation::narration::{Narration, Note, ViolationStory};
+use splitbrain_presentation::narration::{Narration, ViolationStory};
+use splitbrain_presentation::notes::Note;
 use splitbrain_presentation::player::{FaultOutcome, ParamText, Player};
 use splitbrain_presentation::settling::Settling;
 

@@ -1,8 +1,9 @@
 //! The notes of a figure or an image, which has one voice: its author's, or else the narration's.
 
 use splitbrain_base::lang::Lang;
-use splitbrain_presentation::narration::scene::{leads_scene, note_on_violation, violation_stop};
-use splitbrain_presentation::narration::{Narration, Note, ViolationStory};
+use splitbrain_presentation::narration::stops::{leads_scene, note_on_violation, violation_stop};
+use splitbrain_presentation::narration::{Narration, ViolationStory};
+use splitbrain_presentation::notes::Note;
 use splitbrain_presentation::player::{Moment, Player};
 use splitbrain_presentation::writer_names::named_note;
 use splitbrain_sim::time::Time;

@@ -1,12 +1,11 @@
 //! The note at which a picture of a user's scenario shows its fault.
 
-use splitbrain_presentation::narration::{Narration, Note};
-use splitbrain_presentation::player::{Moment, Player, Status};
+use splitbrain_presentation::narration::Narration;
+use splitbrain_presentation::notes::Note;
+use splitbrain_presentation::player::{Moment, Player, Status, moment_at};
 use splitbrain_scenario::annotation::is_annotation;
 use splitbrain_sim::fault::Fault;
 use splitbrain_sim::time::Time;
-
-use crate::display::moment_at;
 
 /// The times of the notes that a user has written, if the run is the one they were written for.
 pub(super) fn written_times(narration: &Narration) -> impl DoubleEndedIterator<Item = Time> {

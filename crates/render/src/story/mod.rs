@@ -14,11 +14,10 @@ pub mod telling;
 
 use splitbrain_base::lang::Lang;
 use splitbrain_presentation::narration::Narration;
-use splitbrain_presentation::player::{Moment, Player};
+use splitbrain_presentation::player::{Moment, Player, moment_at};
 use splitbrain_scenario::scenario::Scenario;
 use splitbrain_sim::time::Time;
 
-use crate::display::moment_at;
 use crate::story::last_fault::{time_with_fault, written_times};
 
 /// The time at which a picture tells most of the run: its violation, or else the first consequence

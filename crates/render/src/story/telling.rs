@@ -15,13 +15,12 @@ use splitbrain_presentation::narration::last_note::{EndingContext, last_note};
 use splitbrain_presentation::narration::repetition::time_of_repetition;
 use splitbrain_presentation::narration::schedule::Schedule;
 use splitbrain_presentation::narration::{Compared, Narration, ViolationStory, first_difference};
-use splitbrain_presentation::player::Player;
+use splitbrain_presentation::player::{ClusterInfo, Player};
 use splitbrain_presentation::settling::EndState;
-use splitbrain_presentation::violation_search::counterexample_story::subject_of;
 use splitbrain_scenario::annotation::is_annotated;
-use splitbrain_scenario::scenario::{Scenario, Story};
+use splitbrain_scenario::scenario::{Origin, Scenario, Story};
 use splitbrain_scenario::validate::ValidScenario;
-use splitbrain_sim::protocol::PropertyKind;
+use splitbrain_sim::protocol::{Property, PropertyKind};
 use splitbrain_sim::time::Time;
 
 use crate::story::cues::first_needing_broken_rule;
@@ -263,4 +262,12 @@ async fn played(whole: Option<&ValidScenario>, side: usize) -> Option<Box<dyn Pl
         }
     }
     None
+}
+
+/// The property that the story of a counterexample is about. Its run may violate others, too.
+fn subject_of(story: &Story, cluster: &ClusterInfo) -> Option<Property> {
+    let Origin::Counterexample { property: name } = &story.origin else { return None };
+    let meant =
+        cluster.properties.iter().find(|known| known.text.name(Lang::En) == name.as_str())?;
+    Some(meant.property)
 }

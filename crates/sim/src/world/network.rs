@@ -35,6 +35,15 @@ impl Latency {
     /// Zero latency. If this is a network's default latency, the seed also decides the order of
     /// simultaneous events.
     pub const INSTANT: Latency = Latency::Uniform { min_us: 0, max_us: 0 };
+
+    /// The mean duration, rounded up.
+    pub fn mean_us(self) -> u64 {
+        match self {
+            Latency::Fixed { us } => us,
+            Latency::Uniform { min_us, max_us } => (min_us + max_us).div_ceil(2),
+            Latency::Exponential { min_us, mean_us } => min_us + mean_us,
+        }
+    }
 }
 
 /// The behaviour of one link.

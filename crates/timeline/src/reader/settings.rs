@@ -3,9 +3,9 @@
 use splitbrain_base::lang::Lang;
 use splitbrain_presentation::diagram::hideable::HideableSet;
 use splitbrain_presentation::hidden::{Hidden, Sign};
-use splitbrain_presentation::narration::Note;
 use splitbrain_presentation::narration::scene::Scene;
 use splitbrain_presentation::narration::unsent::unsent_by;
+use splitbrain_presentation::notes::Note;
 use splitbrain_presentation::player::{FaultOutcome, Hue, Moment, Player, ViolationView};
 use splitbrain_sim::fault::Fault;
 use splitbrain_sim::protocol::PropertyKind;

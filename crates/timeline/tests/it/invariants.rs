@@ -2,7 +2,7 @@
 
 use splitbrain_base::lang::Lang;
 use splitbrain_presentation::diagram::hideable::HideableSet;
-use splitbrain_presentation::narration::Note;
+use splitbrain_presentation::notes::Note;
 use splitbrain_presentation::player::{LocalizedText, Moment, Player};
 use splitbrain_scenario::scenario::Scenario;
 use splitbrain_scenario_testkit::runs::{finished, link_of, open};

@@ -8,12 +8,13 @@ use splitbrain::presentation::checks::Check;
 use splitbrain::presentation::model_check::counterexample::Counterexample;
 use splitbrain::presentation::model_check::details::Explanation;
 use splitbrain::presentation::model_check::report::{
-    CheckReport, Expectation, PropertyResult, Unchecked, Verdict, Warning, WarningKind,
+    CheckReport, Expectation, PropertyResult, Unchecked, Verdict,
 };
 use splitbrain::presentation::model_check::words;
 use splitbrain::presentation::player::{self, Moment, Player, PropertyView};
 use splitbrain::presentation::protocol_view::ProtocolView;
 use splitbrain::presentation::script::view::{Cause, Doubt, NEITHER_TRUE_NOR_FALSE, NODE_HALTED};
+use splitbrain::presentation::script::warning::{Warning, WarningKind};
 use splitbrain::scenario::validate::ValidScenario;
 use splitbrain::script::error::{ScriptError, position};
 use splitbrain::sim::Run;

@@ -1,4 +1,4 @@
-//! An experiment as a saved player: its plot, and below it the result.
+//! A plot as a saved player: the plot, and below it the result.
 
 use splitbrain_layout::{Point, Rect, Size};
 use yew::prelude::*;
@@ -10,34 +10,34 @@ use crate::figure::player::shapes::MARGIN;
 use crate::figure::player::{Frame, band};
 use crate::figure::text::label;
 use crate::figure::{Document, PALETTE};
-use crate::plots::{self, PlotFigure};
 
 const BAND_HEIGHT: f64 = band::USUAL;
 
-impl PlotFigure<'_> {
-    /// Returns the SVG document, in which `result` is the note and `runs` stands for the time.
-    pub fn as_player(&self, height: f64, result: &str, runs: &str) -> Option<String> {
-        let PlotFigure { width, theme, payload, .. } = *self;
-        let band = Rect::new(0.0, height - TRANSPORT_HEIGHT - BAND_HEIGHT, width, BAND_HEIGHT);
-        let has_band = band.top >= 2.0 * BAND_HEIGHT && !result.is_empty();
-        let stage = Rect::new(0.0, 0.0, width, if has_band { band.top } else { height });
-        let (plot, placed) = fitted(&stage, &|size| {
-            let (drawing, size, _) = PlotFigure { width: size.width, ..*self }.drawing();
-            Some((drawing, size))
-        })?;
-        let frame = Frame { note: result.to_string(), ..Frame::default() };
-        let corner = Point::new(width - MARGIN, height - TRANSPORT_HEIGHT / 2.0);
-        let drawing = html! {
-            <>
-                { placed.group(plot) }
-                if has_band {
-                    { band::draw(&frame, &band) }
-                    <g class="saved">{ label("strong end", corner, 14.0, runs) }</g>
-                }
-            </>
-        };
-        let (size, title) = (Size::new(width, height), &self.drawing().2);
-        let document = Document { size, ground: "--panel", theme, title, payload };
-        Some(document.svg(&drawing, &[PALETTE, plots::STYLES, STYLES]))
-    }
+/// Returns the SVG document, in which `result` is the note and `runs` stands for the time. `plot`
+/// draws for a given room, with the style sheet `styles`.
+pub fn with_result(
+    document: &Document,
+    plot: &dyn Fn(Size) -> Option<(Html, Size)>,
+    styles: &str,
+    result: &str,
+    runs: &str,
+) -> Option<String> {
+    let Size { width, height } = document.size;
+    let band = Rect::new(0.0, height - TRANSPORT_HEIGHT - BAND_HEIGHT, width, BAND_HEIGHT);
+    let has_band = band.top >= 2.0 * BAND_HEIGHT && !result.is_empty();
+    let stage = Rect::new(0.0, 0.0, width, if has_band { band.top } else { height });
+    let (plot, placed) = fitted(&stage, plot)?;
+
+    let frame = Frame { note: result.to_string(), ..Frame::default() };
+    let corner = Point::new(width - MARGIN, height - TRANSPORT_HEIGHT / 2.0);
+    let drawing = html! {
+        <>
+            { placed.group(plot) }
+            if has_band {
+                { band::draw(&frame, &band) }
+                <g class="saved">{ label("strong end", corner, 14.0, runs) }</g>
+            }
+        </>
+    };
+    Some(document.svg(&drawing, &[PALETTE, styles, STYLES]))
 }

@@ -1,8 +1,8 @@
 //! The editor's column: its title bar, the script, and the model checker's controls.
 
 use splitbrain_catalog::scripts::SCRIPTS;
-use splitbrain_presentation::model_check::report::WarningKind;
 use splitbrain_presentation::player::ViolationView;
+use splitbrain_presentation::script::warning::WarningKind;
 use yew::prelude::*;
 
 use crate::features::editor::code::{CodeProps, MarkedEvent, code};

@@ -4,8 +4,8 @@ use std::ops::Range;
 
 use splitbrain_draw::svg::hue_class;
 use splitbrain_presentation::hidden::shown_style;
-use splitbrain_presentation::narration::Note;
 use splitbrain_presentation::narration::reading::{Named, Span, lead_length};
+use splitbrain_presentation::notes::Note;
 use splitbrain_presentation::player::{Hue, Status};
 use splitbrain_presentation::roles::RoleStyle;
 use splitbrain_presentation::shown::Tint;

@@ -2,7 +2,8 @@
 
 use splitbrain_base::lang::StaticText;
 use splitbrain_draw::memo::memo_with_hooks;
-use splitbrain_presentation::narration::{Note, ViolationStory};
+use splitbrain_presentation::narration::ViolationStory;
+use splitbrain_presentation::notes::Note;
 use splitbrain_sim::protocol::PropertyKind;
 use yew::functional::Hook;
 use yew::prelude::*;

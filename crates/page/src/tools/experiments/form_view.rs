@@ -252,7 +252,7 @@ fn regions(fields: &Fields) -> Html {
         (2..=regions::COUNT_MAX).map(|count| (count.to_string(), words::regions(count, ui.lang)));
     let offers = fields.or_none(words::ONE_REGION, counts);
     let chosen = form.draft.regions.map(|regions| regions.count.to_string()).unwrap_or_default();
-    let within = Time(regions::mean_us(form.draft.scenario.network.default.latency));
+    let within = Time(form.draft.scenario.network.default.latency.mean_us());
     html! {
         <>
             { fields.select(Field::Regions, ui.t(words::REGIONS), offers, &chosen) }

@@ -5,7 +5,6 @@ use std::rc::Rc;
 use splitbrain_base::lang::{Lang, StaticText};
 use splitbrain_draw::memo::memo_with_hooks;
 use splitbrain_draw::ring_labels::grouped;
-use splitbrain_draw::violation_shares::ViolationShare;
 use splitbrain_presentation::player::ClusterInfo;
 use splitbrain_presentation::search_job::{Budget, Limits, Outcome, SearchReport};
 use splitbrain_render::words::rule_off;
@@ -17,7 +16,7 @@ use yew::prelude::*;
 
 use crate::features::edits::rule_runs;
 use crate::state::editor::EditorMsg;
-use crate::state::explorer::{Draft, ExplorerMsg, ROUNDS, Task};
+use crate::state::explorer::{Draft, ExplorerMsg, ROUNDS, Task, ViolationShare};
 use crate::state::msg::Msg;
 use crate::state::script::Script;
 use crate::tools::explorer::strings as words;

@@ -5,3 +5,4 @@ pub mod engine;
 pub mod strings;
 pub(crate) mod update;
 pub(crate) mod verdicts;
+pub(crate) mod violation_shares;

@@ -4,7 +4,6 @@ use std::rc::Rc;
 
 use splitbrain_base::lang::Lang;
 use splitbrain_catalog as catalog;
-use splitbrain_draw::violation_shares::ViolationShare;
 use splitbrain_presentation::model_check::report::Verdict;
 use splitbrain_presentation::search_job::{Budget, SearchReport, SearchRequest, SearchTask};
 use splitbrain_scenario::scenario::Scenario;
@@ -14,7 +13,9 @@ use crate::features::editor::exercise::is_solved;
 use crate::features::gallery::progress;
 use crate::features::sharing::import_export;
 use crate::features::{editor, edits, panels, playback};
-use crate::state::explorer::{Draft, ExplorerMsg, FUTURES, MOMENTS, SCRIPT_ROUNDS, Task};
+use crate::state::explorer::{
+    Draft, ExplorerMsg, FUTURES, MOMENTS, SCRIPT_ROUNDS, Task, ViolationShare,
+};
 use crate::state::model::{Dialog, Model, Run};
 use crate::state::msg::Cmd;
 use crate::tools::explorer::strings as words;

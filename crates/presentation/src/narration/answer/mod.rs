@@ -32,6 +32,7 @@ use splitbrain_base::lang::{Lang, LocalizedText};
 use splitbrain_base::localized;
 use splitbrain_sim::time::Time;
 
+use crate::narration::Narration;
 pub use crate::narration::answer::deciding::last_request_explained;
 use crate::narration::answer::facts::facts;
 pub use crate::narration::answer::fate::{RequestFate, fate};
@@ -49,7 +50,7 @@ use crate::narration::last_note::{EndingContext, outcome_with_note};
 use crate::narration::noticed::noticed_violation;
 use crate::narration::outcome::Outcome;
 use crate::narration::words::joined;
-use crate::narration::{Narration, Note};
+use crate::notes::Note;
 use crate::player::{Moment, Player};
 use crate::settling::Settling;
 

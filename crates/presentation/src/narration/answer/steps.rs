@@ -14,8 +14,8 @@ use crate::lanes::Clients;
 use crate::ledger::Request;
 use crate::narration::highlights::clients::invocation;
 use crate::narration::highlights::{Highlight, Highlights, Topic, request_sentence};
-use crate::narration::news::dropped_message;
 use crate::narration::requests::{client_requests, is_of_client};
+use crate::narration::unsent::dropped_message;
 use crate::narration::words::name;
 use crate::player::Player;
 

@@ -4,9 +4,9 @@ use splitbrain_base::lang::LocalizedText;
 use splitbrain_sim::sort::sort_by_number;
 
 use crate::identity::fingerprint;
-use crate::narration::Note;
 use crate::narration::highlights::{Highlight, Highlights, Rank};
 use crate::narration::words::{at_time, paragraph, sentence_case};
+use crate::notes::Note;
 use crate::player::Moment;
 
 /// The least real time for which a generated note is shown.

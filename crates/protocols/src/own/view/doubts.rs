@@ -4,13 +4,13 @@ use std::sync::Arc;
 
 use splitbrain_base::lang::{Lang, LocalizedText};
 use splitbrain_base::localized;
-use splitbrain_presentation::model_check::report::{RuleOff, Warning};
 use splitbrain_presentation::script::marks::NoteMark;
 use splitbrain_presentation::script::requests::FormsByNode;
 use splitbrain_presentation::script::run::{MessageWords, OpenGoals, RanPart, Recorded};
 use splitbrain_presentation::script::view::{
     Cause, Doubt, GoalState, Restrictions, ScriptView, StatedFaultModel,
 };
+use splitbrain_presentation::script::warning::{RuleOff, Warning};
 use splitbrain_presentation::shown::ShownMark;
 use splitbrain_presentation::table::{Checks, Table};
 use splitbrain_script::coverage::Coverage;

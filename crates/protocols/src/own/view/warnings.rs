@@ -1,7 +1,7 @@
 //! Signs that a search covered less of a script than its author may think.
 
 use splitbrain_presentation::localized;
-use splitbrain_presentation::model_check::report::{Warning, WarningKind};
+use splitbrain_presentation::script::warning::{Warning, WarningKind};
 use splitbrain_script::coverage::Uncovered;
 use splitbrain_script::display::shortened;
 use splitbrain_script::error::{TextRange, position};

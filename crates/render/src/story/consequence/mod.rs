@@ -7,7 +7,6 @@ use std::rc::Rc;
 use splitbrain_base::lang::Lang;
 use splitbrain_catalog as catalog;
 use splitbrain_catalog::sandboxes::bare_base;
-use splitbrain_experiment::vary::mean_us;
 use splitbrain_presentation::narration::consequence::{Consequence, Observations};
 use splitbrain_presentation::player::{EventCategory, Player};
 use splitbrain_presentation::settling::{EndState, settling};
@@ -66,7 +65,7 @@ pub(crate) async fn goes_well_when_faster(scenario: &Scenario) -> Option<bool> {
     }
     let sandbox = catalog::sandbox(bare_base(scenario).unwrap_or(scenario.protocol))?;
     let usual = sandbox.network.default.latency;
-    if scenario.params != sandbox.params || mean_us(link.latency) <= mean_us(usual) {
+    if scenario.params != sandbox.params || link.latency.mean_us() <= usual.mean_us() {
         return None;
     }
     let mut faster = scenario.clone();

@@ -3,24 +3,17 @@
 use std::rc::Rc;
 
 use splitbrain_base::lang::Lang;
-use splitbrain_explorer::protocol_search::escape::Escape;
+use splitbrain_base::text;
+use splitbrain_draw::scrubber::percent;
 use splitbrain_sim::time::Time;
 use yew::prelude::*;
 
-use crate::labels;
-use crate::scrubber::percent;
-
-/// The number of random futures that violate a property from a moment on.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct ViolationShare {
-    pub from: Time,
-    pub broken: u32,
-    pub of: u32,
-    pub escape: Escape,
-}
+use crate::state::explorer::ViolationShare;
 
 /// A moment is drawn darker the more of its futures break a property.
-pub fn violation_shares((until, lang, shares): &(Time, Lang, Rc<Vec<ViolationShare>>)) -> Html {
+pub(crate) fn violation_shares(
+    (until, lang, shares): &(Time, Lang, Rc<Vec<ViolationShare>>),
+) -> Html {
     let ends = shares.iter().skip(1).map(|share| share.from).chain([*until]);
     let cells = shares.iter().zip(ends).map(|(share, end)| {
         let percentage = share.broken * 100 / share.of.max(1);
@@ -30,7 +23,7 @@ pub fn violation_shares((until, lang, shares): &(Time, Lang, Rc<Vec<ViolationSha
                 x={percent(share.from, *until)} {width} y="21" height="5"
                 fill-opacity={format!("{}.{:02}", percentage / 100, percentage % 100)}
             >
-                <title>{ labels::share(*share, *lang) }</title>
+                <title>{ label(*share, *lang) }</title>
             </rect>
         }
     });
@@ -40,4 +33,13 @@ pub fn violation_shares((until, lang, shares): &(Time, Lang, Rc<Vec<ViolationSha
             { for cells }
         </g>
     }
+}
+
+fn label(share: ViolationShare, lang: Lang) -> String {
+    let ViolationShare { from, broken, of, .. } = share;
+    text!(
+        lang,
+        "from {from} ms: {broken} of {of} random continuations end in a violation",
+        "自 {from} ms：{of} 次随机后续运行中有 {broken} 次违反不变式"
+    )
 }

@@ -1,0 +1,26 @@
+//! The notes beside a run, as far as drawings need them. `splitbrain-narration` writes them.
+
+use splitbrain_base::lang::{Lang, LocalizedText};
+use splitbrain_scenario::prediction::is_question;
+
+use crate::player::Moment;
+
+/// Authors place their notes at whole milliseconds, a little after the event that they mean.
+pub const NOTE_LAG_US: u64 = 2_000;
+
+/// A note, and the position of the playhead at which it is read.
+#[derive(Clone, Debug, PartialEq)]
+pub struct Note {
+    pub moment: Moment,
+    pub text: LocalizedText,
+    /// Whether the story's author wrote the note. Otherwise it is generated from the run's events.
+    pub by_author: bool,
+}
+
+impl Note {
+    /// Whether the note is a question, at which playback waits. The next note at the same time is
+    /// its answer.
+    pub fn is_question(&self) -> bool {
+        is_question(self.text.get(Lang::En))
+    }
+}
