@@ -2,7 +2,7 @@
 //! natively and, as one of the tests in `tests/wasm`, in a browser.
 
 use splitbrain::catalog;
-use splitbrain::presentation::lanes::verdict::{JudgedLanes, Status};
+use splitbrain::presentation::events::lanes::verdict::{JudgedLanes, Status};
 use splitbrain::scenario::link;
 use splitbrain::scenario::scenario::{Scenario, TimedRequest};
 use splitbrain::sim::protocol::NodeId;

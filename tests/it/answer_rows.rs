@@ -10,7 +10,7 @@ mod thorough {
     use splitbrain::sim::fault::{Fault, TimedFault};
     use splitbrain::sim::time::Time;
     use splitbrain_base::lang::Lang;
-    use splitbrain_presentation::lanes::Clients;
+    use splitbrain_presentation::events::lanes::Clients;
     use splitbrain_presentation::narration::answer::{Answer, Emphasis, Row};
     use splitbrain_presentation::narration::noticed::noticed_violation;
     use splitbrain_presentation::narration::requests::client_requests;

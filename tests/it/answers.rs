@@ -10,7 +10,7 @@ mod thorough {
     use splitbrain::sim::protocol::NodeId;
     use splitbrain_base::lang::Lang;
     use splitbrain_judge::operation::Action;
-    use splitbrain_presentation::ledger::Request;
+    use splitbrain_presentation::clients::ledger::Request;
     use splitbrain_presentation::narration::answer::{RequestFate, fate};
     use splitbrain_presentation::narration::counts::{Absence, Standing, Tally};
     use splitbrain_presentation::narration::highlights::counts::tallies;

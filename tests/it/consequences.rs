@@ -8,7 +8,7 @@ use splitbrain::sim::fault::{Fault, TimedFault};
 use splitbrain::sim::protocol::NodeId;
 use splitbrain::sim::time::Time;
 use splitbrain_base::lang::{Lang, LocalizedText};
-use splitbrain_presentation::history::ClientAct;
+use splitbrain_presentation::clients::history::ClientAct;
 use splitbrain_presentation::narration::consequence::{
     Consequence, Difference, Observation, Observed,
 };

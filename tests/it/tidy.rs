@@ -23,9 +23,9 @@ const NOT_FOR_PROTOCOLS: &[&str] = &[
 /// From the lowest.
 const PAGE_LAYERS: [&[&str]; 4] = [&["state"], &["ui"], &["features", "tools"], &["shell"]];
 
-/// The modules of the narration that may look into a text: for highlighting and roles, for
-/// capitals and spaces around a word, and for the markers in users' stories.
-const READ_NOTES: [&str; 3] = ["::reading", "narration::words", "::markers"];
+/// The modules of the narration that may look into a text: for highlighting and roles, and for
+/// the markers in users' stories.
+const READ_NOTES: [&str; 2] = ["::reading", "::markers"];
 
 const LINES_PER_FUNCTION: usize = 70;
 const COLUMNS: usize = 100;
@@ -92,6 +92,7 @@ fn the_narration_does_not_take_its_own_text_apart() {
     for source in sources() {
         let module = module_of(&source);
         let writes_notes = module.contains("::narration::")
+            || module.starts_with("crates/presentation/src::notes")
             || module.starts_with("crates/render/src::story")
             || ["::remarks", "::refusals", "::view::text"].iter().any(|it| module.ends_with(it));
         if writes_notes && !READ_NOTES.iter().any(|it| module.ends_with(it)) {

@@ -1,7 +1,7 @@
 //! Lengthens a run whose faults or requests come after its end.
 
 use splitbrain_presentation::comparison::Played;
-use splitbrain_presentation::settling::{MEMORY_EVENTS_MAX, settling};
+use splitbrain_presentation::verdict::settling::{MEMORY_EVENTS_MAX, settling};
 use splitbrain_scenario::typed::has_late_inputs;
 use splitbrain_scenario::validate::{ScenarioError, TIME_MAX, ValidScenario};
 use splitbrain_sim::time::Time;

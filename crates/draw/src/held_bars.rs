@@ -5,9 +5,9 @@ use std::rc::Rc;
 use splitbrain_base::lang::Lang;
 use splitbrain_layout::diagram::bars::{Bar, BarKind, BarLabel};
 use splitbrain_layout::diagram::role_forms::role_forms;
-use splitbrain_presentation::diagram::holdings::{Held, holdings};
+use splitbrain_presentation::cluster::roles::RoleStyle;
+use splitbrain_presentation::events::diagram::holdings::{Held, holdings};
 use splitbrain_presentation::player::{Hue, Moment, Player};
-use splitbrain_presentation::roles::RoleStyle;
 
 use crate::spacetime::held_layer::HeldLayer;
 use crate::spacetime::laid_out::Source;

@@ -2,7 +2,7 @@
 
 use splitbrain_base::lang::{Lang, StaticText};
 use splitbrain_base::text;
-use splitbrain_presentation::groups::Group;
+use splitbrain_presentation::cluster::groups::Group;
 use splitbrain_presentation::player::{
     ClusterInfo, EventCategory, EventView, InFlightMessage, Mark, MessageView, Unit,
 };

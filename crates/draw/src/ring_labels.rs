@@ -6,7 +6,7 @@ use splitbrain_base::text;
 use splitbrain_layout::drag_preview::Plan;
 use splitbrain_layout::ring::in_range;
 use splitbrain_presentation::player::ClusterInfo;
-use splitbrain_presentation::ring_data::{KeyMark, RingChange};
+use splitbrain_presentation::topics::ring_data::{KeyMark, RingChange};
 use splitbrain_sim::protocol::NodeId;
 
 /// The low bits of a position that its slot leaves out.

@@ -3,7 +3,7 @@
 use std::rc::Rc;
 
 use splitbrain_presentation::player::{Moment, Player, Status};
-use splitbrain_presentation::ring_data::{MemberLook, RingPicture};
+use splitbrain_presentation::topics::ring_data::{MemberLook, RingPicture};
 use splitbrain_sim::protocol::NodeId;
 
 use crate::ring_labels::{grouped, ppm};

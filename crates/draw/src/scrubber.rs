@@ -4,7 +4,7 @@ use std::cell::RefCell;
 use std::rc::Rc;
 
 use splitbrain_base::lang::Lang;
-use splitbrain_presentation::narration::schedule::TimeScale;
+use splitbrain_presentation::notes::schedule::TimeScale;
 use splitbrain_presentation::player::Unit;
 use splitbrain_sim::time::Time;
 use yew::functional::Hook;

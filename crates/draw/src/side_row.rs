@@ -4,10 +4,10 @@
 use splitbrain_layout::axes::Axes;
 use splitbrain_layout::side_row::{RowBar, RowDrawing, RowLane, Shown, draw};
 use splitbrain_layout::{Point, Rect};
-use splitbrain_presentation::lanes::verdict::JudgedLanes;
+use splitbrain_presentation::comparison::side_row::SideRow;
+use splitbrain_presentation::comparison::side_row::summary::culprits;
+use splitbrain_presentation::events::lanes::verdict::JudgedLanes;
 use splitbrain_presentation::player::{BandKind, ClusterInfo, Moment};
-use splitbrain_presentation::side_row::SideRow;
-use splitbrain_presentation::side_row::summary::culprits;
 use splitbrain_sim::protocol::NodeId;
 use splitbrain_sim::time::Time;
 use yew::prelude::*;

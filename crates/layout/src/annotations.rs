@@ -2,7 +2,7 @@
 //! between bars. The scene places their labels.
 
 use splitbrain_base::lang::{Lang, LocalizedText};
-use splitbrain_presentation::lanes::HeldSpan;
+use splitbrain_presentation::events::lanes::HeldSpan;
 use splitbrain_presentation::player::{MessageEnd, MessageView};
 use splitbrain_presentation::script::marks::{MarkedNote, Marks, NoteMark};
 use splitbrain_sim::protocol::NodeId;
@@ -254,7 +254,7 @@ impl Annotator<'_> {
 
 #[cfg(test)]
 mod tests {
-    use splitbrain_presentation::lanes::{At, Holding};
+    use splitbrain_presentation::events::lanes::{At, Holding};
     use splitbrain_sim::fault::MessageName;
     use splitbrain_sim::time::Time;
 

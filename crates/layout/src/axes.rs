@@ -2,7 +2,7 @@
 //! can be swapped.
 
 use splitbrain_base::lang::Lang;
-use splitbrain_presentation::narration::schedule::TimeScale;
+use splitbrain_presentation::notes::schedule::TimeScale;
 use splitbrain_presentation::player::Unit;
 use splitbrain_sim::protocol::NodeId;
 use splitbrain_sim::sort::sort_by_number;
@@ -351,7 +351,7 @@ fn round_step(least_us: f64) -> u64 {
 
 #[cfg(test)]
 mod tests {
-    use splitbrain_presentation::narration::schedule::Skip;
+    use splitbrain_presentation::notes::schedule::Skip;
 
     use super::*;
 

@@ -1,7 +1,7 @@
 //! The words under a Byzantine node.
 
 use splitbrain_base::lang::{Lang, StaticText};
-use splitbrain_presentation::byzantine::Byzantine;
+use splitbrain_presentation::cluster::byzantine::Byzantine;
 use splitbrain_presentation::player::ClusterInfo;
 use splitbrain_sim::protocol::NodeId;
 

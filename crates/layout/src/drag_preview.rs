@@ -1,6 +1,6 @@
 //! The preview while a point of the ring is dragged: the new ring, and the keys that would move.
 
-use splitbrain_presentation::ring_data::{RingPicture, RingPoint};
+use splitbrain_presentation::topics::ring_data::{RingPicture, RingPoint};
 use splitbrain_sim::protocol::NodeId;
 
 use crate::Point;
@@ -96,7 +96,7 @@ pub fn grip(map: &RingMap, picture: &RingPicture, at: Point, reach_px: f64) -> O
 
 #[cfg(test)]
 mod tests {
-    use splitbrain_presentation::ring_data::KeyMark;
+    use splitbrain_presentation::topics::ring_data::KeyMark;
 
     use super::*;
     use crate::Size;

@@ -4,7 +4,7 @@
 use splitbrain_base::lang::Lang;
 use splitbrain_judge::operation::{Action, Update, Value};
 use splitbrain_judge::verdict::{Precedence, Reason};
-use splitbrain_presentation::lanes::{ClientOperation, Lanes, OperationEnd, value_text};
+use splitbrain_presentation::events::lanes::{ClientOperation, Lanes, OperationEnd, value_text};
 use splitbrain_sim::time::Time;
 
 use crate::axes::Axes;

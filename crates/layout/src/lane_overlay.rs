@@ -3,9 +3,9 @@
 
 use splitbrain_base::lang::{Lang, StaticText};
 use splitbrain_judge::operation::Action;
-use splitbrain_presentation::lanes::{ClientOperation, HeldSpan, Lanes, OperationEnd};
-use splitbrain_presentation::notation::ShortHolding;
+use splitbrain_presentation::events::lanes::{ClientOperation, HeldSpan, Lanes, OperationEnd};
 use splitbrain_presentation::player::{EventCategory, Mark};
+use splitbrain_presentation::text::notation::ShortHolding;
 
 use crate::axes::Axes;
 use crate::diagram::bars::{Bar, BarKind, BarLabel, Request, in_view, period};

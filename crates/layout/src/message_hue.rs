@@ -1,7 +1,7 @@
 //! The colours of messages on the proportional axis and in the grid, whose legends name them.
 
-use splitbrain_presentation::logs::term_hue;
 use splitbrain_presentation::player::{ClusterInfo, Hue};
+use splitbrain_presentation::topics::logs::term_hue;
 
 /// The colour of a message of this kind and term.
 pub fn hue_of(cluster: &ClusterInfo, kind: u8, term: Option<u32>) -> Hue {

@@ -1,7 +1,7 @@
 //! The hash ring in a box: positions on the circle, and its arcs by owner.
 
-pub use splitbrain_presentation::ring_data::{OWNER_HUES, OwnerStyle, dress};
-use splitbrain_presentation::ring_data::{RingPicture, RingPoint};
+pub use splitbrain_presentation::topics::ring_data::{OWNER_HUES, OwnerStyle, dress};
+use splitbrain_presentation::topics::ring_data::{RingPicture, RingPoint};
 use splitbrain_sim::protocol::NodeId;
 
 use crate::{Point, Rect, Size};

@@ -2,9 +2,9 @@
 //! and thin lanes for servers with bars for the periods in which they served. All rows share the
 //! time axis.
 
-use splitbrain_presentation::lanes::{ClientOperation, Lanes, OperationEnd};
+use splitbrain_presentation::comparison::side_row::{SideRow, end_of, taken_us};
+use splitbrain_presentation::events::lanes::{ClientOperation, Lanes, OperationEnd};
 use splitbrain_presentation::player::BandKind;
-use splitbrain_presentation::side_row::{SideRow, end_of, taken_us};
 use splitbrain_sim::protocol::NodeId;
 use splitbrain_sim::time::Time;
 

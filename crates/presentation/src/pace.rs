@@ -6,11 +6,11 @@
 use splitbrain_sim::sort::sort_by_number;
 use splitbrain_sim::time::Time;
 
-use crate::grid_threshold::shows_grid;
+use crate::cluster::grid_threshold::shows_grid;
 use crate::narration::Narration;
 use crate::narration::highlights::{Highlights, Rank};
-use crate::narration::schedule::{Skip, TimeScale};
-use crate::narration::traffic::{Period, Traffic, scale_between};
+use crate::notes::schedule::{Skip, TimeScale};
+use crate::notes::traffic::{Period, Traffic, scale_between};
 use crate::player::Player;
 
 pub(crate) const FLIGHT_MS: f64 = 600.0;

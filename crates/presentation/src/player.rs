@@ -16,26 +16,26 @@ use splitbrain_sim::fault::MessageName;
 use splitbrain_sim::protocol::NodeId;
 use splitbrain_sim::time::Time;
 
-use crate::byzantine::Byzantine;
-use crate::checks::Check;
-pub use crate::cluster_info::{
+use crate::cluster::byzantine::Byzantine;
+pub use crate::cluster::cluster_info::{
     ClusterInfo, ClusterNode, Glyph, Hue, MessageKind, ParamText, PropertyText, Unit,
 };
-use crate::description::Description;
-use crate::ending::Ending;
-pub use crate::event_view::{EventOutline, EventView, MessageEnd, MessageView};
-use crate::groups::{Group, groups_with_twins};
-use crate::identity::EventIdentity;
-use crate::membership::BeliefChange;
-use crate::picture::SentMessage;
-pub use crate::picture::{Fact, InFlightMessage, NodeLook, NodeView, Picture, Status};
-pub use crate::property_view::{FaultOutcome, PropertyView, Verdict, ViolationView};
-use crate::roles::{MessageClass, NodeRole, Quorum, RoleSpan, unnamed_role};
+use crate::cluster::description::Description;
+use crate::cluster::groups::{Group, groups_with_twins};
+use crate::cluster::membership::BeliefChange;
+use crate::cluster::picture::SentMessage;
+pub use crate::cluster::picture::{Fact, InFlightMessage, NodeLook, NodeView, Picture, Status};
+use crate::cluster::roles::{MessageClass, NodeRole, Quorum, RoleSpan, unnamed_role};
+use crate::comparison::identity::EventIdentity;
+pub use crate::events::event_view::{EventOutline, EventView, MessageEnd, MessageView};
+use crate::events::timeline::EventDetails;
+pub use crate::events::window::{Band, BandKind, Cone, Mark, Window};
 use crate::run_views::{ClientRun, LogRun, RingRun, RunWords, SimulatedRun, StripeRun};
 use crate::script::run::ScriptRun;
 use crate::shown::{ShownMessage, Tint};
-use crate::timeline::EventDetails;
-pub use crate::window::{Band, BandKind, Cone, Mark, Window};
+use crate::verdict::checks::Check;
+use crate::verdict::ending::Ending;
+pub use crate::verdict::property_view::{FaultOutcome, PropertyView, Verdict, ViolationView};
 
 /// A run that can be simulated further and queried at any moment, whatever its protocol. Queries
 /// never change the run.

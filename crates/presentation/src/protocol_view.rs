@@ -5,16 +5,16 @@ use splitbrain_base::lang::{Lang, StaticText};
 use splitbrain_sim::protocol::{Goal, NodeId, Property, Protocol, StateRows};
 use splitbrain_sim::world_view::WorldView;
 
-use crate::checks::SoFar;
-use crate::lanes::Holding;
+use crate::cluster::roles::{MessageClass, NodeRole, Quorum};
+use crate::events::lanes::Holding;
 use crate::naming::Naming;
-use crate::notation::StatePart;
 use crate::player::{ClusterInfo, LocalizedText};
 use crate::refusal::{NodeStep, Refusal};
 use crate::remark::{Remark, RemarkKind, Remarked, plain_answer};
-use crate::roles::{MessageClass, NodeRole, Quorum};
 use crate::script::view::ScriptView;
 use crate::shown::{Observed, Shown, ShownMark, ShownMessage, Slots};
+use crate::text::notation::StatePart;
+use crate::verdict::checks::SoFar;
 use crate::views::{
     ClientView, CostView, LogView, MeasureView, MembershipView, RingView, StripeView,
 };

@@ -4,7 +4,7 @@ use splitbrain_base::lang::{Lang, LocalizedText, StaticText};
 use splitbrain_base::localized;
 use splitbrain_sim::protocol::{NodeId, Protocol};
 
-use crate::cluster_info::ClusterInfo;
+use crate::cluster::cluster_info::ClusterInfo;
 use crate::naming::Naming;
 use crate::remark::Remark;
 

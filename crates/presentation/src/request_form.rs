@@ -6,7 +6,7 @@ use splitbrain_base::text;
 use splitbrain_sim::protocol::NodeId;
 use splitbrain_sim::request_text::RequestText;
 
-use crate::cluster_info::ClusterInfo;
+use crate::cluster::cluster_info::ClusterInfo;
 
 /// A kind of request, with templates for its sentence and for its text in a scenario.
 #[derive(Clone, Debug, PartialEq)]

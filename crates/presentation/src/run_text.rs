@@ -9,7 +9,7 @@ use splitbrain_sim::protocol::Protocol;
 use splitbrain_sim::recording::run::Run;
 use splitbrain_sim::recording::unhashed::unhashed_simulation;
 
-use crate::event_text::{details, summary};
+use crate::text::event_text::{details, summary};
 
 const INDENT: &str = "               ";
 

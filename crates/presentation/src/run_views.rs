@@ -7,24 +7,24 @@ use splitbrain_base::lang::{Lang, LocalizedText};
 use splitbrain_sim::protocol::NodeId;
 use splitbrain_sim::request_text::RequestText;
 
-use crate::costs::Costs;
-use crate::event_view::MessageView;
-use crate::history::ClientAct;
-use crate::lanes::{At, Clients, Lanes};
-use crate::ledger::Ledger;
-use crate::logs::signatures::Signatures;
-use crate::logs::{LogMessage, Logs, Origin};
-use crate::notation::ShortHolding;
+use crate::clients::history::ClientAct;
+use crate::clients::ledger::Ledger;
+use crate::events::event_view::MessageView;
+use crate::events::lanes::{At, Clients, Lanes};
+use crate::events::timeline::LaneState;
 use crate::player::Moment;
 use crate::refusal::Refusal;
 use crate::remark::Remark;
-use crate::replication_scheme::ReplicationScheme;
-use crate::ring_data::{Comparing, KeyPath, RingPicture};
-use crate::ring_report::{Report, ToldRequest};
-use crate::settling::Activity;
-use crate::stripe::Stripe;
-use crate::timeline::LaneState;
-use crate::unavailable_keys::UnavailableKeys;
+use crate::text::notation::ShortHolding;
+use crate::topics::costs::Costs;
+use crate::topics::logs::signatures::Signatures;
+use crate::topics::logs::{LogMessage, Logs, Origin};
+use crate::topics::replication_scheme::ReplicationScheme;
+use crate::topics::ring_data::{Comparing, KeyPath, RingPicture};
+use crate::topics::ring_report::{Report, ToldRequest};
+use crate::topics::stripe::Stripe;
+use crate::topics::unavailable_keys::UnavailableKeys;
+use crate::verdict::settling::Activity;
 
 /// The hash ring of a run.
 pub trait RingRun {

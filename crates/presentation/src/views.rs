@@ -25,20 +25,20 @@ use splitbrain_sim::request_text::RequestText;
 use splitbrain_sim::time::Time;
 use splitbrain_sim::world_view::WorldView;
 
-use crate::costs::{Attribution, Block, Lock, Written};
-use crate::history::{Completion, Edn, Operation, Outcome};
-use crate::lanes::Clients;
-use crate::lanes::requests::{Reaction, RequestStep};
-use crate::logs::signatures::Signatures;
-use crate::logs::{LogMessage, Logs, Origin};
+use crate::clients::history::{Completion, Edn, Operation, Outcome};
+use crate::cluster::membership::Belief;
+use crate::events::lanes::Clients;
+use crate::events::lanes::requests::{Reaction, RequestStep};
 use crate::measures::Measure;
-use crate::membership::Belief;
 use crate::naming::Naming;
-use crate::replication_scheme::ReplicationScheme;
-use crate::ring_data::{Bars, Comparing, KeyPath, RingPicture};
-use crate::ring_report::{Report, ToldRequest};
-use crate::stripe::Stripe;
-use crate::unavailable_keys::UnavailableKeys;
+use crate::topics::costs::{Attribution, Block, Lock, Written};
+use crate::topics::logs::signatures::Signatures;
+use crate::topics::logs::{LogMessage, Logs, Origin};
+use crate::topics::replication_scheme::ReplicationScheme;
+use crate::topics::ring_data::{Bars, Comparing, KeyPath, RingPicture};
+use crate::topics::ring_report::{Report, ToldRequest};
+use crate::topics::stripe::Stripe;
+use crate::topics::unavailable_keys::UnavailableKeys;
 
 /// Attributes messages, writes and locks to units of work, such as transactions.
 pub trait CostView<P: Protocol = Self> {

@@ -3,7 +3,7 @@
 //! Single entries are constants such as `properties::AGREEMENT`.
 
 use splitbrain_base::lang::StaticText;
-use splitbrain_presentation::cluster_info::{ClusterInfo, Mode, ParamText, PropertyText};
+use splitbrain_presentation::cluster::cluster_info::{ClusterInfo, Mode, ParamText, PropertyText};
 use splitbrain_presentation::protocol_view::NODES_ONLY_STOP;
 use splitbrain_scenario::gallery::Topic;
 use splitbrain_sim::params::ParamSpec;

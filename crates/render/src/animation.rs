@@ -1,7 +1,7 @@
 //! The frames of a self-playing SVG, and how long each stays.
 
 use splitbrain_draw::figure::player::Frame;
-use splitbrain_presentation::narration::reading;
+use splitbrain_presentation::notes::reading;
 use splitbrain_presentation::player::{Moment, Player, moment_at};
 use splitbrain_sim::time::Time;
 

@@ -6,7 +6,7 @@ use splitbrain_base::lang::Lang;
 use splitbrain_draw::figure::{FigureKind, THEMES, WIDTH};
 use splitbrain_experiment::plot::PlotKind;
 use splitbrain_experiment::statistics::Statistic;
-use splitbrain_presentation::diagram::hideable::Hideable;
+use splitbrain_presentation::events::diagram::hideable::Hideable;
 use splitbrain_sim::time::Time;
 
 use crate::display::DisplayOptions;

@@ -6,13 +6,13 @@ use splitbrain_draw::figure::player::{self as drawn, Frame, PlayerFigure, SavedP
 use splitbrain_draw::figure::{Drawings, FigureKind};
 use splitbrain_layout::Size;
 use splitbrain_layout::font::Font;
-use splitbrain_presentation::hidden::{Hidden, Sign};
-use splitbrain_presentation::lanes::Clients;
+use splitbrain_presentation::cluster::hidden::{Hidden, Sign};
+use splitbrain_presentation::events::lanes::Clients;
 use splitbrain_presentation::narration::Narration;
 use splitbrain_presentation::narration::answer::Answer;
-use splitbrain_presentation::narration::words::property_name;
 use splitbrain_presentation::player::{Moment, Player, moment_at};
-use splitbrain_presentation::writer_names::named_note;
+use splitbrain_presentation::text::words::property_name;
+use splitbrain_presentation::text::writer_names::named_note;
 use splitbrain_scenario::comparison::SIDES_MAX;
 use splitbrain_scenario::scenario::Scenario;
 use splitbrain_sim::protocol::PropertyKind;

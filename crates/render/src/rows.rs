@@ -5,11 +5,11 @@ use std::rc::Rc;
 use splitbrain_base::lang::Lang;
 use splitbrain_catalog as catalog;
 use splitbrain_draw::figure::player::Row;
-use splitbrain_presentation::lanes::verdict::JudgedLanes;
+use splitbrain_presentation::comparison::side_row::SideRow;
+use splitbrain_presentation::comparison::side_row::price::{Prices, in_peace, measure};
+use splitbrain_presentation::events::lanes::verdict::JudgedLanes;
 use splitbrain_presentation::player::Player;
-use splitbrain_presentation::replication_scheme::ReplicationScheme;
-use splitbrain_presentation::side_row::SideRow;
-use splitbrain_presentation::side_row::price::{Prices, in_peace, measure};
+use splitbrain_presentation::topics::replication_scheme::ReplicationScheme;
 use splitbrain_scenario::scenario::Scenario;
 
 use crate::words::SideTitle;

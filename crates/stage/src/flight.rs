@@ -2,10 +2,10 @@
 
 use splitbrain_base::lang::Lang;
 use splitbrain_layout::{Point, Rect};
-use splitbrain_presentation::cluster_view::ClusterView;
-use splitbrain_presentation::picture::CROWD;
+use splitbrain_presentation::cluster::cluster_view::ClusterView;
+use splitbrain_presentation::cluster::picture::CROWD;
+use splitbrain_presentation::cluster::roles::MessageClass;
 use splitbrain_presentation::player::{ClusterInfo, InFlightMessage, Picture};
-use splitbrain_presentation::roles::MessageClass;
 use splitbrain_presentation::shown::ShownMessage;
 use splitbrain_sim::sort::sort_by_number;
 

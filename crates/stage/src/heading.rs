@@ -2,7 +2,7 @@
 
 use splitbrain_base::lang::{Lang, StaticText};
 use splitbrain_layout::Rect;
-use splitbrain_presentation::groups::Group;
+use splitbrain_presentation::cluster::groups::Group;
 
 use crate::columns::MARGIN;
 use crate::stage::Stage;

@@ -3,9 +3,9 @@
 use std::rc::Rc;
 
 use splitbrain_layout::Size;
-use splitbrain_presentation::byzantine::Byzantine;
-use splitbrain_presentation::cluster_view::ClusterView;
-use splitbrain_presentation::description::Description;
+use splitbrain_presentation::cluster::byzantine::Byzantine;
+use splitbrain_presentation::cluster::cluster_view::ClusterView;
+use splitbrain_presentation::cluster::description::Description;
 use splitbrain_presentation::player::Picture;
 use splitbrain_presentation::shown::Slots;
 use splitbrain_sim::protocol::NodeId;

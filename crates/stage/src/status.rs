@@ -3,11 +3,11 @@
 use splitbrain_base::lang::{Lang, StaticText};
 use splitbrain_base::{text, words};
 use splitbrain_layout::byzantine_line::byzantine_line;
-use splitbrain_presentation::cluster_view::ClusterView;
-use splitbrain_presentation::description::DescribedNode;
-use splitbrain_presentation::ledger::Fate;
+use splitbrain_presentation::clients::ledger::Fate;
+use splitbrain_presentation::cluster::cluster_view::ClusterView;
+use splitbrain_presentation::cluster::description::DescribedNode;
+use splitbrain_presentation::cluster::roles::{NodeRole, RoleKind, RoleStyle};
 use splitbrain_presentation::player::{ClusterInfo, NodeLook, Status};
-use splitbrain_presentation::roles::{NodeRole, RoleKind, RoleStyle};
 use splitbrain_sim::protocol::NodeId;
 
 use crate::label::{Phrase, Style};

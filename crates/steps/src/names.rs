@@ -2,9 +2,9 @@
 
 use splitbrain_base::lang::Lang;
 use splitbrain_base::localized;
-use splitbrain_presentation::cluster_info::ClusterInfo;
+use splitbrain_presentation::cluster::cluster_info::ClusterInfo;
+use splitbrain_presentation::cluster::leader::{leader, term_led};
 use splitbrain_presentation::dyn_protocol::DynProtocol;
-use splitbrain_presentation::leader::{leader, term_led};
 use splitbrain_presentation::naming::Naming;
 use splitbrain_presentation::protocol_view::ProtocolView;
 use splitbrain_scenario::text::{Diagnostic, FINAL_MARKS, Word, as_sentence, words};

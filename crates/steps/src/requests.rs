@@ -2,7 +2,7 @@
 
 use splitbrain_base::lang::{LocalizedText, Piece, pieces};
 use splitbrain_base::localized;
-use splitbrain_presentation::cluster_info::ClusterInfo;
+use splitbrain_presentation::cluster::cluster_info::ClusterInfo;
 use splitbrain_presentation::dyn_protocol::DynProtocol;
 use splitbrain_presentation::protocol_view::ProtocolView;
 use splitbrain_presentation::request_form::{Entry, RequestForm};

@@ -8,7 +8,7 @@ use splitbrain_catalog as catalog;
 use splitbrain_catalog::growth::grown;
 use splitbrain_catalog::snapshots::open_sides_with_few_snapshots;
 use splitbrain_presentation::comparison::Played;
-use splitbrain_presentation::run_verdict::{Mismatch, RunVerdict};
+use splitbrain_presentation::verdict::run_verdict::{Mismatch, RunVerdict};
 use splitbrain_scenario::annotation::is_written;
 use splitbrain_scenario::scenario::{Story, StoryNote};
 use splitbrain_scenario::text;

@@ -4,7 +4,7 @@ use splitbrain_base::lang::{Lang, LocalizedText, StaticText, name_and_meaning};
 use splitbrain_base::localized;
 use splitbrain_catalog as catalog;
 use splitbrain_catalog::scripts::SCRIPTS;
-use splitbrain_presentation::cluster_info::ParamText;
+use splitbrain_presentation::cluster::cluster_info::ParamText;
 use splitbrain_scenario::constants::key;
 use splitbrain_scenario::link::syntax::print_latency;
 use splitbrain_scenario::script::OWN;

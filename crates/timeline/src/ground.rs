@@ -3,8 +3,8 @@
 use std::ops::Range;
 
 use splitbrain_layout::{Point, Rect};
-use splitbrain_presentation::groups::Group;
-use splitbrain_presentation::lanes::{ClientOperation, OperationEnd};
+use splitbrain_presentation::cluster::groups::Group;
+use splitbrain_presentation::events::lanes::{ClientOperation, OperationEnd};
 use splitbrain_presentation::player::{Hue, Moment};
 use splitbrain_sim::protocol::NodeId;
 use splitbrain_sim::sort::sort_by_number;

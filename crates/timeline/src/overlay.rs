@@ -3,8 +3,8 @@
 
 use splitbrain_judge::verdict::Reason;
 use splitbrain_layout::{Point, Rect};
-use splitbrain_presentation::lanes::verdict::{JudgedLanes, Promise};
-use splitbrain_presentation::lanes::{At, HeldSpan, order};
+use splitbrain_presentation::events::lanes::verdict::{JudgedLanes, Promise};
+use splitbrain_presentation::events::lanes::{At, HeldSpan, order};
 use splitbrain_presentation::player::{Hue, Moment};
 use splitbrain_presentation::script::marks::{MarkedNote, NoteMark};
 use splitbrain_sim::protocol::NodeId;

@@ -1,6 +1,6 @@
 //! [`TimelineStep`] and its parts: the protocol-independent input of the timeline's rows.
 
-use splitbrain_presentation::groups::Group;
+use splitbrain_presentation::cluster::groups::Group;
 use splitbrain_presentation::player::{Hue, LossReason, Moment};
 use splitbrain_sim::fault::MessageName;
 use splitbrain_sim::protocol::NodeId;

@@ -2,8 +2,8 @@
 
 use splitbrain_layout::Point;
 use splitbrain_layout::diagram::lanes::LanePlan;
-use splitbrain_presentation::diagram::hideable::{Hideable, HideableSet};
-use splitbrain_presentation::diagram::overview::Overview;
+use splitbrain_presentation::events::diagram::hideable::{Hideable, HideableSet};
+use splitbrain_presentation::events::diagram::overview::Overview;
 use splitbrain_presentation::player::{ClusterInfo, Moment, Player};
 use splitbrain_sim::protocol::NodeId;
 

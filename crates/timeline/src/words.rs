@@ -2,8 +2,8 @@
 
 use splitbrain_base::lang::Lang;
 use splitbrain_base::text;
-use splitbrain_presentation::narration::words::property_name;
 use splitbrain_presentation::player::{Player, ViolationView};
+use splitbrain_presentation::text::words::property_name;
 use splitbrain_sim::protocol::PropertyKind;
 
 /// A duration, or a time since the start, rounded for reading.

@@ -3,8 +3,8 @@
 use std::io::{self, Write};
 
 use serde::{Serialize, Serializer};
-use splitbrain::presentation::costs::{Costs, Path, Writes};
 use splitbrain::presentation::player::{ClusterInfo, Moment, Player};
+use splitbrain::presentation::topics::costs::{Costs, Path, Writes};
 use splitbrain::sim::time::Time;
 
 /// The costs of the whole run.

@@ -8,7 +8,7 @@ use clap::builder::{PossibleValuesParser, RangedI64ValueParser};
 use clap::{Args, value_parser};
 use splitbrain::experiment::statistics::Statistic;
 use splitbrain::lang::Lang;
-use splitbrain::presentation::diagram::hideable::Hideable;
+use splitbrain::presentation::events::diagram::hideable::Hideable;
 use splitbrain::sim::time::Time;
 use splitbrain_draw::figure::{THEMES, WIDTH};
 use splitbrain_render::display::DisplayOptions;

@@ -9,10 +9,12 @@ use splitbrain::lang::Lang;
 use splitbrain::presentation::comparison::{self, Played};
 use splitbrain::presentation::model_check::details::Caution;
 use splitbrain::presentation::player::Player;
-use splitbrain::presentation::run_verdict::{Gap, NotChecked, RunVerdict};
+use splitbrain::presentation::verdict::run_verdict::{Gap, NotChecked, RunVerdict};
 use splitbrain::scenario::link::Decoded;
 use splitbrain::scenario::scenario::Scenario;
 use splitbrain::sim::time::Time;
+use splitbrain_render::options::parse_time;
+use splitbrain_render::run::Run;
 
 use crate::constants::Constants;
 use crate::error::{CliError, Outcome, invalid};
@@ -23,8 +25,6 @@ use crate::text_scenario::{LATE_STEP, NOTHING_CHECKED};
 use crate::trace::TraceInput;
 use crate::trace_args::TraceArgs;
 use crate::{costs, explain, json_lines, trace, warnings};
-use splitbrain_render::options::parse_time;
-use splitbrain_render::run::Run;
 
 const EXAMPLES: &str = "\
 Examples:

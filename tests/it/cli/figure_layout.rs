@@ -71,8 +71,8 @@ fn a_figure_whose_height_is_given_has_no_overlap() {
 }
 
 mod thorough {
-    use splitbrain::presentation::grid::has_grid;
-    use splitbrain::presentation::narration::reading::named_nodes;
+    use splitbrain::presentation::cluster::grid::has_grid;
+    use splitbrain::presentation::notes::reading::named_nodes;
     use splitbrain_draw::figure::FigureKind;
     use splitbrain_render::options::{LANGS, Options, View};
 

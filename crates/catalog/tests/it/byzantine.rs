@@ -3,12 +3,12 @@
 
 use splitbrain_base::lang::Lang;
 use splitbrain_catalog::PROTOCOLS;
-use splitbrain_presentation::checks::{BYZANTINE_NODE, Check, READS_BYZANTINE_STATE};
 use splitbrain_presentation::export::Format;
-use splitbrain_presentation::logs::explanation::explain;
-use splitbrain_presentation::logs::table::{CommitsAtCrashes, LogTable};
 use splitbrain_presentation::narration::highlights::Highlights;
 use splitbrain_presentation::player::{Moment, Player};
+use splitbrain_presentation::topics::logs::explanation::explain;
+use splitbrain_presentation::topics::logs::table::{CommitsAtCrashes, LogTable};
+use splitbrain_presentation::verdict::checks::{BYZANTINE_NODE, Check, READS_BYZANTINE_STATE};
 use splitbrain_scenario::scenario::Scenario;
 use splitbrain_scenario_testkit::runs::{finished, open, set, violated};
 use splitbrain_sim::fault::{Fault, TimedFault};

@@ -2,8 +2,8 @@
 
 use splitbrain_base::lang::Lang;
 use splitbrain_catalog::PROTOCOLS;
-use splitbrain_presentation::checks::Check;
 use splitbrain_presentation::player::{Moment, Player};
+use splitbrain_presentation::verdict::checks::Check;
 use splitbrain_scenario_testkit::runs::{finished, link_of, open};
 use splitbrain_scenario_testkit::scenarios::from_gallery;
 use splitbrain_sim::time::Time;

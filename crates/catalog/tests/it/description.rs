@@ -1,12 +1,12 @@
 //! The description of the nodes: what each protocol shows, and that it is true of the run.
 
 use splitbrain_base::lang::Lang;
-use splitbrain_presentation::description::{DescribedItem, Description};
-use splitbrain_presentation::ledger::Fate;
-use splitbrain_presentation::logs::shown::add_logs;
-use splitbrain_presentation::logs::table::{CommitsAtCrashes, LogTable};
+use splitbrain_presentation::clients::ledger::Fate;
+use splitbrain_presentation::cluster::description::{DescribedItem, Description};
 use splitbrain_presentation::player::{Moment, Player};
 use splitbrain_presentation::shown::{ChipStyle, Item, Tone};
+use splitbrain_presentation::topics::logs::shown::add_logs;
+use splitbrain_presentation::topics::logs::table::{CommitsAtCrashes, LogTable};
 use splitbrain_scenario_testkit::runs::{finished, open};
 use splitbrain_sim::protocol::NodeId;
 use splitbrain_sim::time::Time;
@@ -187,7 +187,7 @@ fn a_picture_is_the_same_whether_it_is_played_to_or_sought() {
 
 mod thorough {
     use splitbrain_catalog::{PROTOCOLS, entries};
-    use splitbrain_presentation::grid::has_grid;
+    use splitbrain_presentation::cluster::grid::has_grid;
     use splitbrain_presentation::player::EventCategory;
     use splitbrain_scenario::scenario::Scenario;
     use splitbrain_scenario_testkit::generate::{anything, scenario};

@@ -3,9 +3,9 @@
 use serde_json::Value;
 use splitbrain_base::lang::Lang;
 use splitbrain_catalog as catalog;
-use splitbrain_presentation::durability::{ANNUAL_FAILURE_RATE, REPAIR_DAYS, Redundancy};
 use splitbrain_presentation::measures::Measure;
 use splitbrain_presentation::player::Moment;
+use splitbrain_presentation::topics::durability::{ANNUAL_FAILURE_RATE, REPAIR_DAYS, Redundancy};
 use splitbrain_scenario::scenario::Scenario;
 use splitbrain_scenario_testkit::{docs, runs};
 use splitbrain_sim::fault::{Fault, TimedFault};

@@ -3,15 +3,15 @@
 
 use splitbrain_base::lang::Lang;
 use splitbrain_catalog as catalog;
-use splitbrain_presentation::groups::Group;
-use splitbrain_presentation::lanes::{Clients, OperationEnd};
+use splitbrain_presentation::cluster::groups::Group;
+use splitbrain_presentation::events::lanes::{Clients, OperationEnd};
 use splitbrain_presentation::narration::Narration;
 use splitbrain_presentation::narration::ending::Ending;
 use splitbrain_presentation::player::{
     EventCategory, Moment, NodeLook, Picture, Player, Status, Verdict,
 };
 use splitbrain_presentation::request_form::offer;
-use splitbrain_presentation::settling::{EndState, settling};
+use splitbrain_presentation::verdict::settling::{EndState, settling};
 use splitbrain_scenario::scenario::{Scenario, TimedRequest};
 use splitbrain_scenario_testkit::runs::{self, link_of};
 use splitbrain_sim::fault::{Fault, TimedFault};

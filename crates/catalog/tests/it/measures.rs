@@ -1,8 +1,8 @@
 //! The measures of single runs: they agree with what a player shows, and never flatter a run.
 
 use splitbrain_catalog::{self as catalog, PROTOCOLS, own_scripts};
-use splitbrain_presentation::history::{ClientEventKind, client_history};
-use splitbrain_presentation::lanes::Clients;
+use splitbrain_presentation::clients::history::{ClientEventKind, client_history};
+use splitbrain_presentation::events::lanes::Clients;
 use splitbrain_presentation::measures::Measure::{self, *};
 use splitbrain_presentation::measures::{Cutoff, Measurement, Row, Subject, measure};
 use splitbrain_presentation::player::{Moment, Player};

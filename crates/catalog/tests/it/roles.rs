@@ -1,8 +1,8 @@
 //! The roles, quorums and classes of messages that protocols report.
 
 use splitbrain_base::lang::Lang;
+use splitbrain_presentation::cluster::roles::{MessageClass, RoleStyle};
 use splitbrain_presentation::player::{Moment, Player};
-use splitbrain_presentation::roles::{MessageClass, RoleStyle};
 use splitbrain_scenario_testkit::runs::{finished, link_of, open};
 use splitbrain_scenario_testkit::scenarios::from_gallery;
 use splitbrain_sim::fault::Fault;

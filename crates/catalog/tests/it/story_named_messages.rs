@@ -3,8 +3,8 @@
 
 use splitbrain_base::lang::Lang;
 use splitbrain_catalog as catalog;
-use splitbrain_presentation::narration::reading::{Named, spans};
-use splitbrain_presentation::narration::told::{Cast, keep_delivered, told_messages};
+use splitbrain_presentation::notes::reading::{Named, spans};
+use splitbrain_presentation::notes::told::{Cast, keep_delivered, told_messages};
 use splitbrain_presentation::player::{Moment, Player};
 use splitbrain_scenario::scenario::StoryNote;
 use splitbrain_scenario_testkit::runs;

@@ -2,7 +2,7 @@
 
 use splitbrain_catalog::sandboxes::sandboxes;
 use splitbrain_presentation::player::Moment;
-use splitbrain_presentation::table::{Cell, Tone};
+use splitbrain_presentation::script::table::{Cell, Tone};
 use splitbrain_scenario_testkit::runs::{finished, open};
 
 #[test]

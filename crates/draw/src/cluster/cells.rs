@@ -1,7 +1,7 @@
 //! What a download of its own adds to the stage: the servers' logs, the bits of disks, or the
 //! shares of a ring.
 
-use splitbrain_presentation::description::Description;
+use splitbrain_presentation::cluster::description::Description;
 use splitbrain_presentation::shown::Place;
 use splitbrain_sim::protocol::NodeId;
 use splitbrain_stage::Stage;

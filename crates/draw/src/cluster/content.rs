@@ -3,13 +3,12 @@
 use std::rc::Rc;
 
 use splitbrain_base::lang::{LocalizedText, StaticText};
-use splitbrain_presentation::description::{DescribedItem, Description};
-use splitbrain_presentation::hidden::{Hidden, hide_in_description};
-use splitbrain_presentation::logs::term_hue;
+use splitbrain_presentation::cluster::description::{DescribedItem, Description};
+use splitbrain_presentation::cluster::hidden::{Hidden, hide_in_description};
 use splitbrain_presentation::player::{Moment, Player};
+use splitbrain_presentation::script::table::{self, Table};
 use splitbrain_presentation::shown::{Cell, Item, Slot, Slots, Tint, Tone};
-use splitbrain_presentation::table;
-use splitbrain_presentation::table::Table;
+use splitbrain_presentation::topics::logs::term_hue;
 
 use crate::cluster::cells::{Cells, Summary};
 

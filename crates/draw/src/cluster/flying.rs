@@ -3,10 +3,10 @@
 use std::rc::Rc;
 
 use splitbrain_layout::{Point, Rect};
-use splitbrain_presentation::description::DescribedItem;
-use splitbrain_presentation::picture::CROWD;
+use splitbrain_presentation::cluster::description::DescribedItem;
+use splitbrain_presentation::cluster::picture::CROWD;
+use splitbrain_presentation::cluster::roles::RoleStyle;
 use splitbrain_presentation::player::{Hue, Status};
-use splitbrain_presentation::roles::RoleStyle;
 use splitbrain_presentation::shown::{Item, ShownMessage, Tint};
 use splitbrain_stage::Stage;
 use splitbrain_stage::flight::{Emphasis, Flight};

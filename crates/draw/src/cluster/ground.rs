@@ -4,8 +4,8 @@ use std::rc::Rc;
 
 use splitbrain_base::lang::Lang;
 use splitbrain_layout::{Point, Rect};
-use splitbrain_presentation::byzantine::Byzantine;
-use splitbrain_presentation::groups::Group;
+use splitbrain_presentation::cluster::byzantine::Byzantine;
+use splitbrain_presentation::cluster::groups::Group;
 use splitbrain_presentation::player::ClusterInfo;
 use splitbrain_sim::time::Time;
 use splitbrain_stage::heading::{Heading, heading};

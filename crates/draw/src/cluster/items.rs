@@ -3,7 +3,7 @@
 use splitbrain_base::lang::Lang;
 use splitbrain_base::text;
 use splitbrain_layout::{Point, Rect};
-use splitbrain_presentation::description::{DescribedItem, Drain};
+use splitbrain_presentation::cluster::description::{DescribedItem, Drain};
 use splitbrain_presentation::shown::{Cell, Item, Lease, Tone};
 use splitbrain_sim::time::Time;
 use splitbrain_stage::cell::{self, Fitted, LINE_HEIGHT};

@@ -15,12 +15,12 @@ use std::rc::Rc;
 
 use splitbrain_base::lang::Lang;
 use splitbrain_layout::Size;
-use splitbrain_presentation::cluster_view::ClusterView;
-use splitbrain_presentation::description::Description;
-use splitbrain_presentation::hidden::{Hidden, Sign};
-use splitbrain_presentation::picture::CROWD;
+use splitbrain_presentation::cluster::cluster_view::ClusterView;
+use splitbrain_presentation::cluster::description::Description;
+use splitbrain_presentation::cluster::hidden::{Hidden, Sign};
+use splitbrain_presentation::cluster::picture::CROWD;
+use splitbrain_presentation::cluster::roles::MessageClass;
 use splitbrain_presentation::player::{ClusterInfo, Hue, Moment, Picture, Player, Status};
-use splitbrain_presentation::roles::MessageClass;
 use splitbrain_presentation::shown::{ShownMessage, Tint};
 use splitbrain_sim::fault::Fault;
 use splitbrain_sim::protocol::NodeId;

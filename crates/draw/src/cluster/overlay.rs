@@ -3,7 +3,7 @@
 
 use std::rc::Rc;
 
-use splitbrain_presentation::description::Description;
+use splitbrain_presentation::cluster::description::Description;
 use splitbrain_presentation::shown::Item;
 use splitbrain_sim::protocol::NodeId;
 use splitbrain_stage::Stage;

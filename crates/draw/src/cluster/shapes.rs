@@ -1,7 +1,7 @@
 //! The shapes that the layers of the stage share.
 
 use splitbrain_layout::{Point, Rect};
-use splitbrain_presentation::groups::Group;
+use splitbrain_presentation::cluster::groups::Group;
 use splitbrain_stage::route::Route;
 use yew::prelude::*;
 

@@ -8,13 +8,13 @@ use splitbrain_layout::diagram::Highlight;
 use splitbrain_layout::diagram::lanes::LanePlan;
 use splitbrain_layout::font::Font;
 use splitbrain_layout::{Point, Size};
-use splitbrain_presentation::diagram::content::{Content, Revealed};
-use splitbrain_presentation::diagram::overview::Overview;
-use splitbrain_presentation::logs::term_hue;
+use splitbrain_presentation::cluster::roles::TermKind;
+use splitbrain_presentation::events::diagram::content::{Content, Revealed};
+use splitbrain_presentation::events::diagram::overview::Overview;
 use splitbrain_presentation::player::{Hue, Player, Window};
-use splitbrain_presentation::roles::TermKind;
 use splitbrain_presentation::shown::Tint;
-use splitbrain_presentation::writer_names::named_cluster;
+use splitbrain_presentation::text::writer_names::named_cluster;
+use splitbrain_presentation::topics::logs::term_hue;
 use yew::prelude::*;
 
 use crate::figure::{Figure, ending};

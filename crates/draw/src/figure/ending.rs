@@ -7,7 +7,7 @@ use splitbrain_layout::Size;
 use splitbrain_layout::font::Font;
 use splitbrain_presentation::notes::Note;
 use splitbrain_presentation::player::Player;
-use splitbrain_presentation::writer_names::{named_cluster, with_names};
+use splitbrain_presentation::text::writer_names::{named_cluster, with_names};
 use splitbrain_timeline::words::verdict;
 use yew::prelude::*;
 

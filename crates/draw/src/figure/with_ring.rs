@@ -3,7 +3,7 @@
 use std::rc::Rc;
 
 use splitbrain_layout::{Point, Rect, Size};
-use splitbrain_presentation::grid_threshold::shows_grid;
+use splitbrain_presentation::cluster::grid_threshold::shows_grid;
 use yew::prelude::*;
 
 use crate::cluster::content::Content;

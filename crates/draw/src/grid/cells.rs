@@ -4,11 +4,11 @@ use splitbrain_base::lang::Lang;
 use splitbrain_layout::font::Font;
 use splitbrain_layout::grid::Grid;
 use splitbrain_layout::{Point, Rect};
-use splitbrain_presentation::grid::{Face, GridView};
-use splitbrain_presentation::logs::term_hue;
-use splitbrain_presentation::membership::Health;
+use splitbrain_presentation::cluster::grid::{Face, GridView};
+use splitbrain_presentation::cluster::membership::Health;
+use splitbrain_presentation::cluster::roles::{NodeRole, RoleStyle};
 use splitbrain_presentation::player::{ClusterInfo, ClusterNode, Hue, Status};
-use splitbrain_presentation::roles::{NodeRole, RoleStyle};
+use splitbrain_presentation::topics::logs::term_hue;
 
 use crate::grid::marks::{Mark, Shape, color_of, inset, outline};
 

@@ -2,9 +2,9 @@
 
 use splitbrain_base::lang::{Lang, StaticText};
 use splitbrain_base::text;
-use splitbrain_presentation::grid::rumor::{Direction, Focus, Hearing, Step};
-use splitbrain_presentation::grid::{Face, GridView};
-use splitbrain_presentation::membership::{Belief, Health};
+use splitbrain_presentation::cluster::grid::rumor::{Direction, Focus, Hearing, Step};
+use splitbrain_presentation::cluster::grid::{Face, GridView};
+use splitbrain_presentation::cluster::membership::{Belief, Health};
 use splitbrain_presentation::player::{ClusterInfo, Status};
 use splitbrain_sim::protocol::NodeId;
 use splitbrain_sim::time::Time;

@@ -14,7 +14,7 @@ use std::rc::Rc;
 use splitbrain_base::lang::Lang;
 use splitbrain_layout::grid::Grid;
 use splitbrain_layout::{Rect, Size};
-use splitbrain_presentation::grid::GridView;
+use splitbrain_presentation::cluster::grid::GridView;
 use splitbrain_presentation::player::ClusterInfo;
 use splitbrain_sim::protocol::NodeId;
 use yew::functional::Hook;

@@ -2,13 +2,13 @@
 
 use splitbrain_layout::font::Font;
 use splitbrain_layout::grid::Grid;
+use splitbrain_layout::message_hue::hue_of;
 use splitbrain_layout::{Point, Rect};
-use splitbrain_presentation::grid::GridView;
+use splitbrain_presentation::cluster::grid::GridView;
 use splitbrain_presentation::player::{ClusterInfo, InFlightMessage};
 use splitbrain_sim::protocol::NodeId;
 
 use crate::grid::marks::{Mark, Shape, color_of, inset, outline};
-use splitbrain_layout::message_hue::hue_of;
 
 /// The number of messages up to which each has its whole way drawn. Long lines are slow to paint.
 const WAYS_MAX: usize = 24;

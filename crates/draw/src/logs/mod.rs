@@ -7,13 +7,13 @@ use std::rc::Rc;
 
 use splitbrain_base::lang::Lang;
 use splitbrain_layout::Rect;
-use splitbrain_presentation::description::Description;
-use splitbrain_presentation::logs::explanation::{CellId, Explanation, explain};
-use splitbrain_presentation::logs::shown::add_logs;
-use splitbrain_presentation::logs::table::{CommitsAtCrashes, LogTable};
+use splitbrain_presentation::cluster::description::Description;
+use splitbrain_presentation::cluster::roles::TermKind;
 use splitbrain_presentation::player::{ClusterInfo, Moment, Player};
-use splitbrain_presentation::roles::TermKind;
 use splitbrain_presentation::shown::Item;
+use splitbrain_presentation::topics::logs::explanation::{CellId, Explanation, explain};
+use splitbrain_presentation::topics::logs::shown::add_logs;
+use splitbrain_presentation::topics::logs::table::{CommitsAtCrashes, LogTable};
 use splitbrain_stage::Stage;
 use splitbrain_stage::state::State;
 use yew::prelude::*;

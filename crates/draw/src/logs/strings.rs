@@ -2,8 +2,8 @@
 
 use splitbrain_base::lang::Lang;
 use splitbrain_base::{text, words};
-use splitbrain_presentation::logs::LogEntry;
-use splitbrain_presentation::logs::table::{Cell, LogTable};
+use splitbrain_presentation::topics::logs::LogEntry;
+use splitbrain_presentation::topics::logs::table::{Cell, LogTable};
 
 words! {
     EARLIER: "Earlier entries", "更早的条目";

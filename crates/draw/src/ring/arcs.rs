@@ -4,7 +4,7 @@
 use splitbrain_layout::Point;
 use splitbrain_layout::label_placer::Anchor;
 use splitbrain_layout::ring::{Arc, RingMap, arcs, turns};
-use splitbrain_presentation::ring_data::{MovedArc, RingPicture};
+use splitbrain_presentation::topics::ring_data::{MovedArc, RingPicture};
 use splitbrain_sim::protocol::NodeId;
 use yew::prelude::*;
 

@@ -5,7 +5,7 @@ use splitbrain_base::lang::Lang;
 use splitbrain_base::text;
 use splitbrain_layout::label_placer::Anchor;
 use splitbrain_layout::{Point, Rect};
-use splitbrain_presentation::ring_data::{KeyMark, PlacedBy, RingPicture};
+use splitbrain_presentation::topics::ring_data::{KeyMark, PlacedBy, RingPicture};
 use splitbrain_sim::protocol::NodeId;
 use splitbrain_stage::Stage;
 use yew::prelude::*;

@@ -3,7 +3,7 @@
 use splitbrain_layout::label_placer::Anchor;
 use splitbrain_layout::ring::{Arc, Hit, owner_index, turns};
 use splitbrain_layout::{Point, Rect};
-use splitbrain_presentation::ring_data::{KeyPath, RingPicture};
+use splitbrain_presentation::topics::ring_data::{KeyPath, RingPicture};
 use splitbrain_sim::protocol::NodeId;
 use yew::prelude::*;
 

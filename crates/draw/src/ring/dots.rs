@@ -2,7 +2,7 @@
 
 use splitbrain_layout::Point;
 use splitbrain_layout::ring::turns;
-use splitbrain_presentation::ring_data::KeyMark;
+use splitbrain_presentation::topics::ring_data::KeyMark;
 use splitbrain_sim::sort::sort_by_number;
 
 use crate::ring::dial::Dial;

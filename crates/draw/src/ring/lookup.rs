@@ -1,7 +1,9 @@
 //! The lookup of one key: its walk along the ring, the numbers that decide it, and its arrow.
 
 use splitbrain_layout::ring::{owner_index, turns};
-use splitbrain_presentation::ring_data::{KeyMark, KeyPath, PlacedBy, RingPicture, RingPoint};
+use splitbrain_presentation::topics::ring_data::{
+    KeyMark, KeyPath, PlacedBy, RingPicture, RingPoint,
+};
 use splitbrain_sim::protocol::NodeId;
 use yew::prelude::*;
 

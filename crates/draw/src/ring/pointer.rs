@@ -6,7 +6,7 @@ use std::rc::Rc;
 use splitbrain_layout::Point;
 use splitbrain_layout::drag_preview::{GRIP_PX, GRIP_TOUCH_PX, Plan, grip};
 use splitbrain_layout::ring::Hit;
-use splitbrain_presentation::ring_data::RingPicture;
+use splitbrain_presentation::topics::ring_data::RingPicture;
 use yew::functional::UseForceUpdateHandle;
 use yew::prelude::*;
 

@@ -2,7 +2,7 @@
 
 use splitbrain_layout::label_placer::Anchor;
 use splitbrain_layout::{Point, Rect};
-use splitbrain_presentation::ring_data::PlacedBy;
+use splitbrain_presentation::topics::ring_data::PlacedBy;
 use splitbrain_sim::protocol::NodeId;
 use yew::prelude::*;
 

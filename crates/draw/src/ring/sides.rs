@@ -3,7 +3,7 @@
 use splitbrain_base::lang::Lang;
 use splitbrain_base::text;
 use splitbrain_presentation::player::{Moment, Player};
-use splitbrain_presentation::ring_data::{KeyPath, RingPicture};
+use splitbrain_presentation::topics::ring_data::{KeyPath, RingPicture};
 use splitbrain_sim::protocol::NodeId;
 
 use crate::ring::view::{listed_keys, without_change};

@@ -4,8 +4,8 @@ use std::rc::Rc;
 
 use splitbrain_base::lang::Lang;
 use splitbrain_presentation::player::{ClusterInfo, Moment, Player};
-use splitbrain_presentation::ring_data::{KeyPath, RingPicture};
-use splitbrain_presentation::unavailable_keys::UnavailableKeys;
+use splitbrain_presentation::topics::ring_data::{KeyPath, RingPicture};
+use splitbrain_presentation::topics::unavailable_keys::UnavailableKeys;
 use splitbrain_sim::protocol::NodeId;
 
 use crate::ring::discs::{NodeState, node_states};

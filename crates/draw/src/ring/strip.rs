@@ -7,7 +7,7 @@ use splitbrain_layout::label_placer::Anchor;
 use splitbrain_layout::ring::owner_index;
 use splitbrain_layout::{Point, Rect};
 use splitbrain_presentation::player::ClusterInfo;
-use splitbrain_presentation::ring_data::RingPicture;
+use splitbrain_presentation::topics::ring_data::RingPicture;
 use splitbrain_sim::protocol::NodeId;
 use yew::prelude::*;
 

@@ -3,7 +3,7 @@
 use splitbrain_layout::ring::owner_index;
 use splitbrain_presentation::player::{Moment, Player};
 use splitbrain_presentation::request_form::{self, Entry};
-use splitbrain_presentation::ring_data::{KeyMark, MovedArc, RingPicture, RingPoint};
+use splitbrain_presentation::topics::ring_data::{KeyMark, MovedArc, RingPicture, RingPoint};
 use splitbrain_sim::protocol::NodeId;
 use splitbrain_sim::sort::sort_by_number;
 

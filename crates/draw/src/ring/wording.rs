@@ -3,8 +3,8 @@
 use splitbrain_base::lang::{Lang, StaticText};
 use splitbrain_base::text;
 use splitbrain_presentation::player::ClusterInfo;
-use splitbrain_presentation::ring_data::{KeyPath, PlacedBy, RingChange, RingPicture};
-use splitbrain_presentation::unavailable_keys::UnavailableKeys;
+use splitbrain_presentation::topics::ring_data::{KeyPath, PlacedBy, RingChange, RingPicture};
+use splitbrain_presentation::topics::unavailable_keys::UnavailableKeys;
 use splitbrain_sim::protocol::NodeId;
 
 use crate::ring::lookup::Lookup;

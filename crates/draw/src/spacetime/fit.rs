@@ -5,7 +5,7 @@
 //! lasts until the playhead leaves it. Lengths are in typical flights of a message.
 
 use splitbrain_layout::axes::View;
-use splitbrain_presentation::narration::schedule::{Skip, TimeScale};
+use splitbrain_presentation::notes::schedule::{Skip, TimeScale};
 use splitbrain_sim::time::Time;
 
 const FOLD_PX: f64 = 40.0;

@@ -3,7 +3,7 @@
 use std::rc::Rc;
 
 use splitbrain_layout::diagram::bars::Bar;
-use splitbrain_presentation::diagram::holdings::Held;
+use splitbrain_presentation::events::diagram::holdings::Held;
 
 use crate::spacetime::laid_out::Source;
 

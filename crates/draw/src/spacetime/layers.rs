@@ -4,7 +4,7 @@ use std::rc::Rc;
 
 use splitbrain_layout::Point;
 use splitbrain_layout::axes::Axes;
-use splitbrain_presentation::narration::dead_end::DeadEnd;
+use splitbrain_presentation::notes::dead_end::DeadEnd;
 use splitbrain_sim::time::Time;
 use yew::prelude::*;
 

@@ -1,8 +1,8 @@
 //! The part of the run that the diagram shows, and how it follows the playhead.
 
 use splitbrain_layout::axes::View;
-use splitbrain_presentation::diagram::content::Revealed;
-use splitbrain_presentation::narration::schedule::TimeScale;
+use splitbrain_presentation::events::diagram::content::Revealed;
+use splitbrain_presentation::notes::schedule::TimeScale;
 use splitbrain_sim::time::Time;
 
 use crate::spacetime::fit::{Subject, fit};

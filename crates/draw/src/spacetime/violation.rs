@@ -1,7 +1,7 @@
 //! What the diagram shows of a violation: the messages that it rests on, and the part of the run
 //! that is stuck or loops.
 
-use splitbrain_presentation::narration::dead_end::DeadEnd;
+use splitbrain_presentation::notes::dead_end::DeadEnd;
 use yew::prelude::*;
 
 use crate::shapes::draw_shapes;

@@ -2,7 +2,7 @@
 
 use std::rc::Rc;
 
-use splitbrain_presentation::stripe::Stripe;
+use splitbrain_presentation::topics::stripe::Stripe;
 use splitbrain_sim::protocol::NodeId;
 use splitbrain_stage::Stage;
 use yew::prelude::*;
@@ -131,7 +131,7 @@ fn toggled(selected: &[NodeId], disk: NodeId) -> Vec<NodeId> {
 
 #[cfg(test)]
 mod tests {
-    use splitbrain_presentation::stripe::{Bit, BitColumn, ReadOutcome, Shard};
+    use splitbrain_presentation::topics::stripe::{Bit, BitColumn, ReadOutcome, Shard};
 
     use super::*;
 

@@ -2,7 +2,9 @@
 
 use splitbrain_base::lang::{Lang, LocalizedText, StaticText};
 use splitbrain_base::{localized, text};
-use splitbrain_presentation::stripe::{Bit, BitColumn, CodeCost, ReadOutcome, Shard, Stripe};
+use splitbrain_presentation::topics::stripe::{
+    Bit, BitColumn, CodeCost, ReadOutcome, Shard, Stripe,
+};
 
 use crate::stripe::BitCells;
 

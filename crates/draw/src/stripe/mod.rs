@@ -9,7 +9,7 @@ use std::rc::Rc;
 use splitbrain_base::lang::Lang;
 use splitbrain_layout::Size;
 use splitbrain_presentation::player::{Moment, Player};
-use splitbrain_presentation::stripe::{Bit, BitColumn, Shard, Stripe};
+use splitbrain_presentation::topics::stripe::{Bit, BitColumn, Shard, Stripe};
 use splitbrain_sim::protocol::NodeId;
 use splitbrain_stage::Stage;
 use splitbrain_stage::plan::{CellLines, CellsRoom};

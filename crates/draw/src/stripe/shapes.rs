@@ -1,7 +1,7 @@
 //! The SVG elements of a stripe, for the page and for saved figures.
 
 use splitbrain_layout::{Point, Rect};
-use splitbrain_presentation::stripe::Stripe;
+use splitbrain_presentation::topics::stripe::Stripe;
 use splitbrain_sim::protocol::NodeId;
 use splitbrain_stage::Stage;
 use splitbrain_stage::text::{LINE_HEIGHT, lines};

@@ -1,11 +1,11 @@
 //! The rows of a saved figure.
 
 use splitbrain_layout::{Point, Rect, Size};
-use splitbrain_presentation::allowance::STEPS_AT_ONCE;
-use splitbrain_presentation::diagram::hideable::Hideable;
-use splitbrain_presentation::diagram::overview::Overview;
+use splitbrain_presentation::events::diagram::hideable::Hideable;
+use splitbrain_presentation::events::diagram::overview::Overview;
 use splitbrain_presentation::player::{Hue, Moment};
-use splitbrain_presentation::writer_names::named_cluster;
+use splitbrain_presentation::script::allowance::STEPS_AT_ONCE;
+use splitbrain_presentation::text::writer_names::named_cluster;
 use splitbrain_timeline::Timeline;
 use splitbrain_timeline::axis::Axis;
 use splitbrain_timeline::ground::Window;

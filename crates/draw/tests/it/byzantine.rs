@@ -6,7 +6,7 @@ use splitbrain_layout::Size;
 use splitbrain_layout::axes::{Axes, View};
 use splitbrain_layout::diagram::byzantine::lane;
 use splitbrain_layout::diagram::lanes::LanePlan;
-use splitbrain_presentation::diagram::overview::Overview;
+use splitbrain_presentation::events::diagram::overview::Overview;
 use splitbrain_scenario::scenario::Scenario;
 use splitbrain_scenario_testkit::runs::{finished, open};
 use splitbrain_sim::fault::{Fault, TimedFault};

@@ -6,12 +6,14 @@ use std::rc::Rc;
 use splitbrain_base::lang::Lang;
 use splitbrain_catalog as catalog;
 use splitbrain_draw::figure::{Figure, FigureKind, THEMES, WIDTH};
-use splitbrain_presentation::diagram::content::{Content, Revealed};
-use splitbrain_presentation::diagram::overview::Overview;
-use splitbrain_presentation::grid::network::Network;
-use splitbrain_presentation::grid::rumor::{Direction, Focus, Hearing, Spread, default_focus};
-use splitbrain_presentation::grid::{Face, GridChoice, GridView};
-use splitbrain_presentation::membership::Health;
+use splitbrain_presentation::cluster::grid::network::Network;
+use splitbrain_presentation::cluster::grid::rumor::{
+    Direction, Focus, Hearing, Spread, default_focus,
+};
+use splitbrain_presentation::cluster::grid::{Face, GridChoice, GridView};
+use splitbrain_presentation::cluster::membership::Health;
+use splitbrain_presentation::events::diagram::content::{Content, Revealed};
+use splitbrain_presentation::events::diagram::overview::Overview;
 use splitbrain_presentation::player::{MessageEnd, MessageView, Moment, Player};
 use splitbrain_scenario_testkit::runs::{finished, open};
 use splitbrain_sim::protocol::NodeId;

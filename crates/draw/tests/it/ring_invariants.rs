@@ -14,7 +14,7 @@ use splitbrain_layout::label_placer::Anchor;
 use splitbrain_layout::ring::turns;
 use splitbrain_layout::{Point, Rect, Size};
 use splitbrain_presentation::player::{Moment, Player};
-use splitbrain_presentation::ring_data::Bars;
+use splitbrain_presentation::topics::ring_data::Bars;
 use splitbrain_scenario_testkit::runs::{finished, open};
 use splitbrain_testkit::property;
 

@@ -7,11 +7,11 @@ use splitbrain_draw::cluster::content::Content;
 use splitbrain_draw::cluster::shown_messages;
 use splitbrain_draw::logs;
 use splitbrain_layout::{Point, Rect, Size};
-use splitbrain_presentation::cluster_view::{ClusterView, MessageLook};
-use splitbrain_presentation::description::Description;
-use splitbrain_presentation::groups::groups;
+use splitbrain_presentation::cluster::cluster_view::{ClusterView, MessageLook};
+use splitbrain_presentation::cluster::description::Description;
+use splitbrain_presentation::cluster::groups::groups;
+use splitbrain_presentation::cluster::roles::{MessageClass, NodeRole, unnamed_role};
 use splitbrain_presentation::player::{ClusterInfo, Hue, InFlightMessage, Moment, Picture, Player};
-use splitbrain_presentation::roles::{MessageClass, NodeRole, unnamed_role};
 use splitbrain_presentation::shown::Item;
 use splitbrain_scenario_testkit::runs::{finished, open};
 use splitbrain_sim::fault::{Fault, TimedFault};
@@ -307,7 +307,7 @@ fn strokes_split_rows_or_columns_and_loops_enclose() {
 
 mod thorough {
     use splitbrain_catalog::{PROTOCOLS, entries};
-    use splitbrain_presentation::grid::has_grid;
+    use splitbrain_presentation::cluster::grid::has_grid;
     use splitbrain_scenario::scenario::Scenario;
     use splitbrain_scenario_testkit::generate::{anything, scenario};
     use splitbrain_scenario_testkit::runs::link_of;

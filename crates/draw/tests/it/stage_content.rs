@@ -2,7 +2,7 @@
 
 use splitbrain_base::lang::Lang;
 use splitbrain_layout::{Rect, Size};
-use splitbrain_presentation::description::DescribedItem;
+use splitbrain_presentation::cluster::description::DescribedItem;
 use splitbrain_presentation::player::{Hue, Moment};
 use splitbrain_presentation::shown::{Item, SlotKind, Tint};
 use splitbrain_scenario_testkit::runs::{finished, open};
@@ -98,7 +98,7 @@ fn an_exercise_shows_the_variable_with_its_bug() {
 
 mod thorough {
     use splitbrain_catalog::entries;
-    use splitbrain_presentation::grid::has_grid;
+    use splitbrain_presentation::cluster::grid::has_grid;
 
     use super::*;
 

@@ -4,8 +4,8 @@
 use std::collections::VecDeque;
 
 use splitbrain_base::localized;
+use splitbrain_presentation::cluster::leader::leader;
 use splitbrain_presentation::dyn_protocol::DynProtocol;
-use splitbrain_presentation::leader::leader;
 use splitbrain_presentation::measures::Measure;
 use splitbrain_presentation::protocol_view::ProtocolView;
 use splitbrain_scenario::fault_table::FaultParts;

@@ -3,10 +3,10 @@
 
 use std::collections::BTreeMap;
 
-use splitbrain_presentation::durability::Redundancy;
+use splitbrain_presentation::cluster::roles::RoleStyle;
 use splitbrain_presentation::player::{ClusterInfo, ClusterNode};
 use splitbrain_presentation::protocol_view::ProtocolView;
-use splitbrain_presentation::roles::RoleStyle;
+use splitbrain_presentation::topics::durability::Redundancy;
 use splitbrain_scenario::link::syntax::print_request;
 use splitbrain_scenario::scenario::TimedRequest;
 use splitbrain_scenario::validate::put_side_in_order;

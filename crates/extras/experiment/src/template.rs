@@ -1,9 +1,9 @@
 //! One setting of an experiment, ready to give the scenario of any seed.
 
 use splitbrain_base::lang::{LocalizedText, StaticText};
-use splitbrain_presentation::durability::Redundancy;
 use splitbrain_presentation::measures::{Measure, Subject};
 use splitbrain_presentation::protocol_view::ProtocolView;
+use splitbrain_presentation::topics::durability::Redundancy;
 use splitbrain_scenario::link;
 use splitbrain_scenario::registry::{self, ProtocolInfo};
 use splitbrain_scenario::scenario::Scenario;

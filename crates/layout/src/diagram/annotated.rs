@@ -1,7 +1,7 @@
 //! The diagram with what a protocol adds to it: annotations, and a notation of its own.
 
-use splitbrain_presentation::notation::ShortHolding;
 use splitbrain_presentation::player::Mark;
+use splitbrain_presentation::text::notation::ShortHolding;
 
 use crate::annotations::Annotations;
 use crate::axes::Axes;

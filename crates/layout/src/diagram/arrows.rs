@@ -2,7 +2,7 @@
 
 use splitbrain_base::lang::{Lang, StaticText};
 use splitbrain_base::text;
-use splitbrain_presentation::diagram::overview::Partition;
+use splitbrain_presentation::events::diagram::overview::Partition;
 use splitbrain_presentation::player::{ClusterInfo, LossReason, MessageEnd, MessageView, Window};
 use splitbrain_sim::protocol::NodeId;
 use splitbrain_sim::time::Time;

@@ -1,9 +1,9 @@
 //! Bars on the lanes: roles, client requests, held values and leases, and periods of downtime.
 
 use splitbrain_base::lang::{Lang, StaticText};
-use splitbrain_presentation::diagram::content::Content;
+use splitbrain_presentation::cluster::roles::{RoleSpan, RoleStyle};
+use splitbrain_presentation::events::diagram::content::Content;
 use splitbrain_presentation::player::{Band, BandKind, ClusterInfo};
-use splitbrain_presentation::roles::{RoleSpan, RoleStyle};
 use splitbrain_sim::protocol::NodeId;
 use splitbrain_sim::sort::sort_by_number;
 use splitbrain_sim::time::Time;

@@ -1,7 +1,7 @@
 //! The lanes of Byzantine nodes: a tint from the moment of the fault, and a twin's lane, which
 //! forks from its original's.
 
-use splitbrain_presentation::byzantine::Byzantine;
+use splitbrain_presentation::cluster::byzantine::Byzantine;
 use splitbrain_sim::protocol::NodeId;
 
 use crate::axes::Axes;

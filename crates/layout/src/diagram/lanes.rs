@@ -1,7 +1,7 @@
 //! The order and spacing of the lanes.
 
-use splitbrain_presentation::diagram::content::Content;
-use splitbrain_presentation::diagram::overview::{Overview, Partition};
+use splitbrain_presentation::events::diagram::content::Content;
+use splitbrain_presentation::events::diagram::overview::{Overview, Partition};
 use splitbrain_presentation::player::ClusterInfo;
 use splitbrain_sim::protocol::NodeId;
 use splitbrain_sim::sort::sort_by_number;

@@ -14,10 +14,10 @@ pub mod scene;
 pub mod texts;
 
 use splitbrain_base::lang::Lang;
+use splitbrain_presentation::events::window::LABELLED_MAX;
 use splitbrain_presentation::player::{
     Band, BandKind, ClusterInfo, Cone, MessageEnd, MessageView, Window,
 };
-use splitbrain_presentation::window::LABELLED_MAX;
 use splitbrain_sim::protocol::NodeId;
 use splitbrain_sim::time::Time;
 

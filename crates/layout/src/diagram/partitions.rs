@@ -2,7 +2,7 @@
 //! groups.
 
 use splitbrain_base::lang::Lang;
-use splitbrain_presentation::diagram::overview::Partition;
+use splitbrain_presentation::events::diagram::overview::Partition;
 use splitbrain_presentation::player::{Band, BandKind};
 use splitbrain_sim::protocol::NodeId;
 

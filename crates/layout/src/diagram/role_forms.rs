@@ -1,7 +1,7 @@
 //! The words on the bar of a role.
 
 use splitbrain_base::lang::Lang;
-use splitbrain_presentation::roles::{NodeRole, TermKind};
+use splitbrain_presentation::cluster::roles::{NodeRole, TermKind};
 
 /// The label of a role's bar, and then its shorter forms. A ballot is named with its `node`,
 /// because another one may be in the same round.

@@ -1,8 +1,8 @@
 //! The whole diagram. Bars are placed first, then arrows, which end at their edges, then labels.
 
 use splitbrain_base::lang::{Lang, StaticText};
-use splitbrain_presentation::diagram::content::Content;
-use splitbrain_presentation::diagram::overview::Overview;
+use splitbrain_presentation::events::diagram::content::Content;
+use splitbrain_presentation::events::diagram::overview::Overview;
 use splitbrain_presentation::player::{BandKind, ClusterInfo, EventCategory, Mark};
 use splitbrain_sim::protocol::NodeId;
 

@@ -10,7 +10,7 @@ use splitbrain_presentation::comparison::Played;
 use splitbrain_presentation::dyn_protocol::DynProtocol;
 use splitbrain_presentation::playback::deferred::Deferred;
 use splitbrain_presentation::player::{LocalizedText, Moment, Player};
-use splitbrain_presentation::writer_names::named_cluster;
+use splitbrain_presentation::text::writer_names::named_cluster;
 pub use splitbrain_render::destination::{GALLERY, MODEL_CHECK};
 use splitbrain_render::display::Start;
 use splitbrain_scenario::link::Provenance;

@@ -6,9 +6,9 @@ use splitbrain_base::lang::{Lang, LocalizedText};
 use splitbrain_base::localized;
 use splitbrain_draw::memo::memo;
 use splitbrain_judge::operation::Action;
-use splitbrain_presentation::lanes::{ClientOperation, OperationEnd, value_word};
+use splitbrain_presentation::events::lanes::{ClientOperation, OperationEnd, value_word};
 use splitbrain_presentation::player::{Moment, Player};
-use splitbrain_presentation::table::{Cell, Table, Tone};
+use splitbrain_presentation::script::table::{Cell, Table, Tone};
 use splitbrain_sim::protocol::NodeId;
 use yew::prelude::*;
 

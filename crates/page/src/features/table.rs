@@ -4,8 +4,8 @@ use std::rc::Rc;
 
 use splitbrain_base::lang::Lang;
 use splitbrain_draw::memo::memo;
-use splitbrain_presentation::logs::term_class;
-use splitbrain_presentation::table::{Cell, Table, Tone};
+use splitbrain_presentation::script::table::{Cell, Table, Tone};
+use splitbrain_presentation::topics::logs::term_class;
 use yew::prelude::*;
 
 use crate::ui::context::RenderContext;

@@ -2,7 +2,7 @@
 
 use splitbrain_base::text;
 use splitbrain_draw::timeline::{Highlights, SharedTimeline, TimelineProps, live};
-use splitbrain_presentation::diagram::hideable::Hideable;
+use splitbrain_presentation::events::diagram::hideable::Hideable;
 use splitbrain_presentation::player::Moment;
 use yew::prelude::*;
 

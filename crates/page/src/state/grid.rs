@@ -1,6 +1,6 @@
 //! Options and messages of the grid of a large cluster.
 
-use splitbrain_presentation::grid::rumor::Direction;
+use splitbrain_presentation::cluster::grid::rumor::Direction;
 use splitbrain_sim::protocol::NodeId;
 
 /// View options of the grid. The nodes that they name may not exist on every side, or after an

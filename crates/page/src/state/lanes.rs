@@ -1,7 +1,7 @@
 //! Options and messages of the diagram's lanes.
 
-use splitbrain_presentation::diagram::hideable::{Hideable, HideableSet};
-use splitbrain_presentation::lanes::verdict::Promise;
+use splitbrain_presentation::events::diagram::hideable::{Hideable, HideableSet};
+use splitbrain_presentation::events::lanes::verdict::Promise;
 use splitbrain_presentation::player::Moment;
 use splitbrain_timeline::axis::Axis;
 

@@ -9,8 +9,9 @@ use std::cell::Cell;
 use std::rc::Rc;
 
 use splitbrain_base::lang::{Lang, LocalizedText};
-use splitbrain_presentation::hidden::Sign;
+use splitbrain_presentation::cluster::hidden::Sign;
 use splitbrain_presentation::player::{ClusterInfo, Moment};
+pub use splitbrain_render::story::subject::SharedPlayer;
 use splitbrain_scenario::comparison::ScriptMapping;
 use splitbrain_scenario::link::Provenance;
 use splitbrain_scenario::scenario::Scenario;
@@ -41,8 +42,6 @@ use crate::state::settings::{Layout, Settings, System};
 use crate::state::sharing::{Copied, GifExport};
 use crate::state::story::StoryState;
 use crate::state::text_scenario::TextState;
-
-pub use splitbrain_render::story::subject::SharedPlayer;
 
 /// The whole state of the web page. Update functions change it, and views draw it.
 pub struct Model {

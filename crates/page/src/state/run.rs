@@ -4,13 +4,13 @@ use std::cell::{Cell, RefCell};
 use std::rc::Rc;
 
 use splitbrain_base::lang::Lang;
-use splitbrain_presentation::grid::GridChoice;
-use splitbrain_presentation::grid_threshold::shows_grid;
-use splitbrain_presentation::hidden::Hidden;
+use splitbrain_presentation::cluster::grid::GridChoice;
+use splitbrain_presentation::cluster::grid_threshold::shows_grid;
+use splitbrain_presentation::cluster::hidden::Hidden;
 use splitbrain_presentation::player::{FaultOutcome, LocalizedText, Moment, Player};
 use splitbrain_presentation::script::requests::FormsByNode;
 use splitbrain_presentation::script::words as script_words;
-use splitbrain_presentation::writer_names::named_note;
+use splitbrain_presentation::text::writer_names::named_note;
 use splitbrain_render::story::figure_notes;
 use splitbrain_scenario::annotation::is_annotated;
 use splitbrain_scenario::comparison;

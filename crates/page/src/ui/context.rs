@@ -21,7 +21,7 @@ use splitbrain_draw::spacetime::lane_layer::LaneDrawing;
 use splitbrain_draw::surface::SurfaceHandle;
 use splitbrain_draw::svg::screen;
 use splitbrain_layout::drag_preview::Plan;
-use splitbrain_presentation::diagram::content::Content;
+use splitbrain_presentation::events::diagram::content::Content;
 use splitbrain_presentation::player::{
     ClusterInfo, EventView, Hue, LocalizedText, Moment, Picture, ViolationView,
 };

@@ -16,7 +16,7 @@ use splitbrain_page::state::settings::System;
 use splitbrain_page::state::story::{
     PaceChoice, ReadingPace, StoryMsg, ViolationStage, WritingMsg,
 };
-use splitbrain_presentation::narration::reading::Named;
+use splitbrain_presentation::notes::reading::Named;
 use splitbrain_presentation::player::{EventCategory, Moment, Verdict};
 use splitbrain_render::story::explanation::EXPLAIN;
 use splitbrain_sim::protocol::PropertyKind;

@@ -7,7 +7,7 @@ use splitbrain_base::lang::Lang;
 use splitbrain_catalog::{self as catalog, PROTOCOLS};
 use splitbrain_page::features::gallery::incidents::FEATURED;
 use splitbrain_page::ui::strings::sentences;
-use splitbrain_presentation::narration::reading;
+use splitbrain_presentation::notes::reading;
 use splitbrain_protocols::listing::{INCIDENTS, STORY_INDEX};
 use splitbrain_testkit::repo_path;
 

@@ -6,25 +6,25 @@ use splitbrain_judge::session::Session;
 use splitbrain_sim::protocol::{NodeId, Property};
 use splitbrain_sim::request_text::RequestText;
 
-use crate::costs::{Attribution, Block, Lock, Written};
+use crate::clients::history::{Completion, Operation};
+use crate::cluster::membership::Belief;
 use crate::dyn_protocol::DynProtocol;
 use crate::dyn_protocol::erased::{Any, Displayable, Erased, with};
 use crate::dyn_protocol::typed_world::{TypedWorld, World};
 use crate::dyn_protocol::value::{OrDefault, Value};
-use crate::history::{Completion, Operation};
-use crate::lanes::Clients;
-use crate::lanes::requests::{Reaction, RequestStep};
-use crate::logs::signatures::Signatures;
-use crate::logs::{LogMessage, Logs, Origin};
+use crate::events::lanes::Clients;
+use crate::events::lanes::requests::{Reaction, RequestStep};
 use crate::measures::Measure;
-use crate::membership::Belief;
 use crate::naming::Naming;
 use crate::protocol_view::ProtocolView;
-use crate::replication_scheme::ReplicationScheme;
-use crate::ring_data::{Bars, Comparing, KeyPath, RingPicture};
-use crate::ring_report::{Report, ToldRequest};
-use crate::stripe::Stripe;
-use crate::unavailable_keys::UnavailableKeys;
+use crate::topics::costs::{Attribution, Block, Lock, Written};
+use crate::topics::logs::signatures::Signatures;
+use crate::topics::logs::{LogMessage, Logs, Origin};
+use crate::topics::replication_scheme::ReplicationScheme;
+use crate::topics::ring_data::{Bars, Comparing, KeyPath, RingPicture};
+use crate::topics::ring_report::{Report, ToldRequest};
+use crate::topics::stripe::Stripe;
+use crate::topics::unavailable_keys::UnavailableKeys;
 use crate::views::{
     ClientView, CostView, LogView, MeasureView, MembershipView, RingView, RunEnd, StripeView,
 };

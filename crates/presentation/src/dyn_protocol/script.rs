@@ -17,10 +17,10 @@ use crate::protocol_view::ProtocolView;
 use crate::script::marks::NoteMark;
 use crate::script::requests::FormsByNode;
 use crate::script::run::{MessageWords, OpenGoals, RanPart, Recorded};
+use crate::script::table::{Checks, Table};
 use crate::script::view::{Doubt, GoalState, Restrictions, ScriptView, StatedFaultModel};
 use crate::script::warning::{RuleOff, Warning};
 use crate::shown::ShownMark;
-use crate::table::{Checks, Table};
 
 impl<P: ProtocolView> Erased<P> {
     fn typed_script(&self) -> &dyn ScriptView<P> {

@@ -3,21 +3,21 @@
 use splitbrain_base::lang::{Lang, LocalizedText, StaticText};
 use splitbrain_sim::protocol::{Goal, NodeId, Property, StateRows};
 
-use crate::checks::SoFar;
-use crate::cluster_info::ClusterInfo;
+use crate::cluster::cluster_info::ClusterInfo;
+use crate::cluster::roles::{MessageClass, NodeRole, Quorum};
 use crate::dyn_protocol::DynProtocol;
 use crate::dyn_protocol::erased::{Any, Displayable, Erased, erase, with};
 use crate::dyn_protocol::typed_world::{TypedWorld, World};
 use crate::dyn_protocol::value::{OrDefault, Value};
-use crate::lanes::Holding;
+use crate::events::lanes::Holding;
 use crate::naming::Naming;
-use crate::notation::StatePart;
 use crate::protocol_view::ProtocolView;
 use crate::refusal::{NodeStep, Refusal};
 use crate::remark::{Remark, Remarked};
-use crate::roles::{MessageClass, NodeRole, Quorum};
 use crate::script::view::ScriptView;
 use crate::shown::{Observed, Shown, ShownMark, ShownMessage, Slots};
+use crate::text::notation::StatePart;
+use crate::verdict::checks::SoFar;
 use crate::views::{
     ClientView, CostView, LogView, MeasureView, MembershipView, RingView, StripeView,
 };

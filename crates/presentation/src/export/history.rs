@@ -10,8 +10,10 @@ use splitbrain_base::localized;
 use splitbrain_sim::protocol::NodeId;
 use splitbrain_sim::time::Time;
 
+use crate::clients::history::{
+    self, ClientEvent, Completion, Edn, Operation, Outcome, Recorder, end_of,
+};
 use crate::export::{violation_line, violations};
-use crate::history::{self, ClientEvent, Completion, Edn, Operation, Outcome, Recorder, end_of};
 use crate::player::Player;
 use crate::script::run::{Recorded, RecordedTransaction};
 

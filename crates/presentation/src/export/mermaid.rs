@@ -10,7 +10,7 @@ use splitbrain_base::lang::Lang;
 use crate::export::arrows::{self, Line};
 use crate::export::{ExportedEvent, ending, events_with, is_control, violation_line};
 use crate::player::{ClusterNode, EventCategory, EventView, MessageView, Player};
-use crate::writer_names::{named_cluster, with_names};
+use crate::text::writer_names::{named_cluster, with_names};
 
 /// The longest diagram that Mermaid draws, in UTF-16 units: the default of `maxTextSize`.
 pub(crate) const LENGTH_MAX: usize = 50_000;

@@ -7,6 +7,7 @@ mod itf;
 pub mod mermaid;
 mod shiviz;
 mod typed_value;
+pub mod worker_message;
 
 use std::ops::Range;
 
@@ -14,8 +15,8 @@ use splitbrain_base::lang::{Lang, LocalizedText};
 use splitbrain_base::localized;
 use splitbrain_sim::time::Time;
 
-use crate::ending::Ending;
 use crate::player::{ClusterInfo, EventView, Player, ViolationView};
+use crate::verdict::ending::Ending;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Format {

@@ -5,9 +5,9 @@ use splitbrain_sim::protocol::NodeId;
 use splitbrain_sim::time::Time;
 use splitbrain_sim::world::World;
 
+use crate::cluster::roles::{Quorum, RoleStyle};
 use crate::measures::subject::{quorum_in, servers_in};
 use crate::protocol_view::ProtocolView;
-use crate::roles::{Quorum, RoleStyle};
 
 #[derive(Default)]
 pub(super) struct Failover {

@@ -7,9 +7,6 @@ use splitbrain_sim::recording::unhashed::unhashed_run;
 use splitbrain_sim::scheduler::{Simulation, SimulationConfig};
 use splitbrain_sim::time::Time;
 
-use crate::allowance::STEPS_AT_ONCE;
-use crate::caveats::faulty_replicas;
-use crate::checks::{SoFar, TOO_MANY_ORDERS};
 use crate::measures::availability::Availability;
 use crate::measures::elections::Elections;
 use crate::measures::failover::Failover;
@@ -21,6 +18,9 @@ use crate::measures::traffic::Traffic;
 use crate::measures::{Cutoff, Measure, PPM, Row, ratio};
 use crate::playback::properties::{evidence_of, first_stall};
 use crate::protocol_view::ProtocolView;
+use crate::script::allowance::STEPS_AT_ONCE;
+use crate::verdict::caveats::faulty_replicas;
+use crate::verdict::checks::{SoFar, TOO_MANY_ORDERS};
 use crate::views::RunEnd;
 
 /// The time within which a request must succeed to count for [`Measure::Available`].

@@ -9,8 +9,8 @@ use splitbrain_sim::scheduler::{Simulation, SimulationConfig};
 use splitbrain_sim::time::Time;
 use splitbrain_sim::world::World;
 
-use crate::lanes::requests::{KeyAccess, Outcome, Reaction, RequestStep, Requests};
-use crate::lanes::{Clients, Lanes};
+use crate::events::lanes::requests::{KeyAccess, Outcome, Reaction, RequestStep, Requests};
+use crate::events::lanes::{Clients, Lanes};
 use crate::measures::subject::is_read;
 use crate::measures::{PPM, ratio};
 use crate::playback::lane_log::LaneLog;

@@ -5,7 +5,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use splitbrain_judge::operation::Action;
 
-use crate::lanes::{ClientOperation, OperationEnd};
+use crate::events::lanes::{ClientOperation, OperationEnd};
 
 /// The number of stale reads among the operations, which are in the order of their invocations.
 pub(super) fn stale_reads(operations: &[ClientOperation]) -> u64 {

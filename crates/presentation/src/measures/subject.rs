@@ -7,12 +7,12 @@ use splitbrain_sim::protocol::{Effects, Goal, NodeId};
 use splitbrain_sim::scheduler::{Simulation, SimulationConfig};
 use splitbrain_sim::world::World;
 
-use crate::checks::unless;
-use crate::lanes::Clients;
+use crate::cluster::roles::RoleStyle;
+use crate::events::lanes::Clients;
 use crate::measures::Measure;
 use crate::measures::requests::{accesses, last_fault, measured_requests};
 use crate::protocol_view::ProtocolView;
-use crate::roles::RoleStyle;
+use crate::verdict::checks::unless;
 
 /// The facts about a scenario that decide which measures apply to it.
 #[derive(Clone, Debug, PartialEq, Eq)]

@@ -1,4 +1,4 @@
-//! Counts messages and forced writes, by the rules of [`Costs`](crate::costs::Costs).
+//! Counts messages and forced writes, by the rules of [`Costs`](crate::topics::costs::Costs).
 
 use splitbrain_sim::event::{Event, EventKind};
 use splitbrain_sim::protocol::{Effect, NodeId, Protocol};

@@ -4,11 +4,11 @@ use splitbrain_base::lang::{Lang, LocalizedText};
 use splitbrain_base::text;
 use splitbrain_scenario::scenario::{Scenario, TimedRequest};
 
-use crate::cluster_info::ClusterInfo;
-use crate::fault_words::node_name;
+use crate::cluster::cluster_info::ClusterInfo;
 use crate::model_check::report::Requests;
 use crate::request_form::{briefly, read};
 use crate::script::warning::RuleOff;
+use crate::text::fault_words::node_name;
 
 /// The most requests that a verdict names.
 const LISTED_MAX: usize = 4;

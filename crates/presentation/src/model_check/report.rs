@@ -51,7 +51,7 @@ pub struct Bounds {
 pub struct Requests {
     pub count: usize,
     /// The first few, each with its node: `C1: transfer $30`.
-    #[serde(with = "crate::worker_message::TextDef")]
+    #[serde(with = "crate::export::worker_message::TextDef")]
     pub listed: LocalizedText,
 }
 
@@ -76,7 +76,7 @@ pub struct PropertyResult {
     pub index: Option<usize>,
     /// The name that programs match on.
     pub name: String,
-    #[serde(with = "crate::worker_message::TextDef")]
+    #[serde(with = "crate::export::worker_message::TextDef")]
     pub title: LocalizedText,
     /// A `sometimes` holds if a run reaches it, and is violated if none does.
     #[serde(with = "crate::model_check::wire::ExpectationDef")]

@@ -25,7 +25,7 @@ use crate::model_check::report::{
 };
 use crate::model_check::sampling::{self, HEAD_START_STATES, Probe, Sampling};
 use crate::model_check::{Activity, FirstSearch, ModelCheck, inputs, warnings};
-use crate::narration::dead_end::mark_loop;
+use crate::notes::dead_end::mark_loop;
 use crate::protocol_view::ProtocolView;
 use crate::violation_search::counterexample_story::{IN_EVERY_SCHEDULE, WITH_CLOCKS};
 use crate::violation_search::subject::Subject;

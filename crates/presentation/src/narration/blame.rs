@@ -4,16 +4,16 @@ use splitbrain_base::lang::{Lang, LocalizedText};
 use splitbrain_base::localized;
 use splitbrain_sim::fault::Fault;
 
-use crate::lanes::At;
+use crate::events::lanes::At;
 use crate::narration::highlights::{faults_sentence, is_repair, share_highlight};
 use crate::narration::news::previous_loss;
 use crate::narration::node_action::{
     KeptRule, first_visible_difference, prevented_by, rule_effect, skipped_write, told,
 };
-use crate::narration::unsent::crash_of_drop;
-use crate::narration::words::{joined, sentence};
 use crate::narration::{Compared, ReasonStep, ViolationStory};
+use crate::notes::unsent::crash_of_drop;
 use crate::player::{FaultOutcome, Player};
+use crate::text::words::{joined, sentence};
 
 /// The most faults that the summary of the causes names. The steps have all of them.
 const FAULTS_MAX: usize = 3;

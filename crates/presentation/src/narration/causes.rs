@@ -5,8 +5,8 @@ use splitbrain_sim::event::EventCategory::{
 };
 use splitbrain_sim::protocol::NodeId;
 
-use crate::allowance::Allowance;
 use crate::player::{Moment, Player, Status, ViolationView};
+use crate::script::allowance::Allowance;
 
 /// The most events that are scanned backwards for each variable.
 const LOOKED_AT_MAX: usize = 2_000;

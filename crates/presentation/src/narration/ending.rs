@@ -9,7 +9,7 @@ use crate::narration::last_note::{EndingContext, last_note};
 use crate::narration::outcome::{Purpose, choose};
 use crate::notes::Note;
 use crate::player::Player;
-use crate::settling::{EndState, Settling, settling_with_state};
+use crate::verdict::settling::{EndState, Settling, settling_with_state};
 
 /// How the scenario of a run differs from the author's.
 #[derive(Clone, Debug, PartialEq, Eq)]

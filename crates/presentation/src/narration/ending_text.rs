@@ -4,12 +4,12 @@ use splitbrain_base::lang::{LocalizedText, StaticText};
 use splitbrain_base::localized;
 use splitbrain_sim::protocol::NodeId;
 
-use crate::lanes::{Clients, rounded};
-use crate::ledger::Request;
+use crate::clients::ledger::Request;
+use crate::events::lanes::{Clients, rounded};
 use crate::narration::outcome::{Obstacle, Outcome};
 use crate::narration::requests::request_name;
-use crate::narration::words::{name, names, paragraph, property_name, sentence, spaced, violated};
 use crate::player::Player;
+use crate::text::words::{name, names, paragraph, property_name, sentence, spaced, violated};
 
 pub(super) fn in_words(player: &dyn Player, outcome: &Outcome) -> LocalizedText {
     let cluster = player.cluster();

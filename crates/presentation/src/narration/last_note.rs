@@ -4,7 +4,6 @@ use splitbrain_base::lang::{Lang, LocalizedText, StaticText};
 use splitbrain_base::localized;
 use splitbrain_sim::time::Time;
 
-use crate::final_state::FinalState;
 use crate::narration::Narration;
 use crate::narration::ending::Change;
 use crate::narration::ending_text::in_words;
@@ -13,7 +12,8 @@ use crate::narration::noticed::noticed_violation;
 use crate::narration::outcome::{Outcome, Purpose, choose};
 use crate::notes::Note;
 use crate::player::{Moment, Player};
-use crate::settling::{EndState, Settling};
+use crate::verdict::final_state::FinalState;
+use crate::verdict::settling::{EndState, Settling};
 
 /// The least simulated time between the previous note and the ending: 4 s at the usual speed.
 const GAP_US: u64 = 40_000;

@@ -8,7 +8,6 @@ pub mod causes;
 pub mod consequence;
 pub mod counts;
 pub mod cued;
-pub mod dead_end;
 pub mod ending;
 mod ending_text;
 pub mod generated;
@@ -20,17 +19,10 @@ pub mod noticed;
 mod outcome;
 pub mod question;
 mod reactions;
-pub mod reading;
 pub mod repetition;
 pub mod requests;
-pub mod scene;
-pub mod schedule;
 pub mod stops;
-pub mod told;
-pub(crate) mod traffic;
-pub mod unsent;
 mod violation;
-pub mod words;
 
 use splitbrain_base::lang::{Lang, LocalizedText};
 use splitbrain_scenario::annotation::is_annotated;
@@ -38,12 +30,12 @@ use splitbrain_scenario::prediction::is_question;
 use splitbrain_scenario::scenario::Story;
 use splitbrain_sim::protocol::Property;
 
-use crate::allowance::Allowance;
 use crate::narration::highlights::{Highlights, Rank};
 use crate::narration::node_action::KeptRule;
 pub use crate::narration::violation::{ReasonStep, ViolationStory};
 use crate::notes::{NOTE_LAG_US, Note};
 use crate::player::{Moment, Player};
+use crate::script::allowance::Allowance;
 
 /// The most events that are compared between two runs.
 const COMPARED_MAX: u32 = 20_000;

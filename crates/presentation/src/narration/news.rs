@@ -2,10 +2,10 @@
 
 use splitbrain_sim::protocol::NodeId;
 
-use crate::narration::unsent::dropped_message;
+use crate::notes::unsent::dropped_message;
 use crate::player::{EventCategory, MessageEnd, Player};
 use crate::refusal::{Refusal, Rule, Weight};
-use crate::settling::{EndState, Settling};
+use crate::verdict::settling::{EndState, Settling};
 
 /// The most messages that are searched for the previous one of a kind on a link.
 const SEARCHED_MAX: u32 = 500;

@@ -7,15 +7,14 @@ use splitbrain_base::lang::{Lang, LocalizedText, StaticText};
 use splitbrain_sim::protocol::NodeId;
 use splitbrain_sim::time::Time;
 
-use crate::allowance::Allowance;
-use crate::identity::EventIdentity;
+use crate::comparison::identity::EventIdentity;
 use crate::localized;
 use crate::narration::highlights::{fault_sentence, request_sentence};
-use crate::narration::words;
-use crate::narration::words::{name, names};
 use crate::narration::{first_difference, first_differing_finding, time_of};
 use crate::player::{EventCategory, EventView, MessageView, Moment, ParamText, Player};
 use crate::remark::plain_answer;
+use crate::script::allowance::Allowance;
+use crate::text::words::{self, name, names};
 
 /// The most events that are searched for a visible difference.
 const LOOKED_AT_MAX: u32 = 500;

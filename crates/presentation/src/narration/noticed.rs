@@ -6,9 +6,9 @@ use splitbrain_judge::operation::Action;
 use splitbrain_sim::protocol::PropertyKind;
 use splitbrain_sim::sort::sort_by_number;
 
-use crate::lanes::{ClientOperation, value_word};
-use crate::narration::words::name;
+use crate::events::lanes::{ClientOperation, value_word};
 use crate::player::{Player, ViolationView};
+use crate::text::words::name;
 
 /// The first violation of each invariant that a run violates, the earliest first.
 pub fn violated_invariants(player: &dyn Player, lang: Lang) -> Vec<ViolationView> {

@@ -4,15 +4,15 @@ use splitbrain_base::lang::{Lang, LocalizedText, StaticText};
 use splitbrain_sim::protocol::{NodeId, PropertyKind};
 use splitbrain_sim::time::Time;
 
-use crate::checks::Check;
-use crate::final_state::{FinalState, open_goal};
-use crate::groups::Group;
-use crate::lanes::Clients;
-use crate::ledger::Request;
+use crate::clients::ledger::Request;
+use crate::cluster::groups::Group;
+use crate::events::lanes::Clients;
 use crate::narration::noticed::{evidence, missed_write, noticed_violation};
 use crate::narration::requests::{client_requests, waiting_requests};
 use crate::player::{Player, Verdict};
-use crate::settling::{EndState, MEMORY_EVENTS_MAX, Settling};
+use crate::verdict::checks::Check;
+use crate::verdict::final_state::{FinalState, open_goal};
+use crate::verdict::settling::{EndState, MEMORY_EVENTS_MAX, Settling};
 
 /// How a run has turned out. Texts are an author's or a protocol's own.
 #[derive(Clone, Debug, PartialEq)]

@@ -6,14 +6,14 @@ use splitbrain_base::localized;
 use splitbrain_sim::fault::Fault;
 use splitbrain_sim::protocol::NodeId;
 
-use crate::lanes::{At, Clients};
-use crate::logs::commit_word::commit_word;
-use crate::logs::{Logs, ServerLog};
+use crate::events::lanes::{At, Clients};
 use crate::narration::news::previous_loss;
-use crate::narration::unsent::{crash_of_drop, dropped_message};
-use crate::narration::words::name;
+use crate::notes::unsent::{crash_of_drop, dropped_message};
 use crate::player::{EventCategory, EventOutline, MessageView, Moment, Player};
 use crate::remark::{Remark, RemarkKind};
+use crate::text::words::name;
+use crate::topics::logs::commit_word::commit_word;
+use crate::topics::logs::{Logs, ServerLog};
 
 /// The most requests that are searched backwards for the one that a client sends again.
 const REQUESTS_MAX: usize = 200;

@@ -4,8 +4,8 @@ use splitbrain_base::lang::Lang;
 use splitbrain_sim::protocol::NodeId;
 use splitbrain_sim::time::Time;
 
-use crate::final_state::open_goal;
 use crate::player::{EventCategory, Moment, Player, Verdict};
+use crate::verdict::final_state::open_goal;
 
 /// The number of equal rounds after which a story ends.
 const ROUNDS: usize = 8;

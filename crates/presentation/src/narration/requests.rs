@@ -4,12 +4,12 @@ use splitbrain_base::lang::{Lang, LocalizedText};
 use splitbrain_base::localized;
 use splitbrain_judge::operation::Action;
 
-use crate::lanes::{Clients, value_word};
-use crate::ledger::{Fate, Request};
-use crate::narration::words::name;
+use crate::clients::ledger::{Fate, Request};
+use crate::events::lanes::{Clients, value_word};
 use crate::player::Player;
 use crate::request_form::{self, Requester};
 use crate::script;
+use crate::text::words::name;
 
 /// The requests that clients have made, in order. An operator's commands and forced timeouts are
 /// left out.

@@ -7,9 +7,9 @@ use splitbrain_sim::time::Time;
 use crate::narration::causes::with_causes;
 use crate::narration::highlights::Highlights;
 use crate::narration::noticed::evidence;
-use crate::narration::words::{at_time, sentence};
 use crate::narration::{Compared, text_of_event, time_of};
 use crate::player::{Moment, Player, ViolationView};
+use crate::text::words::{at_time, sentence};
 
 /// The most findings before a violation that become steps of its explanation.
 const FINDINGS_MAX: usize = 3;

@@ -1,5 +1,13 @@
 //! The notes beside a run, as far as drawings need them. `splitbrain-narration` writes them.
 
+pub mod dead_end;
+pub mod reading;
+pub mod scene;
+pub mod schedule;
+pub mod told;
+pub(crate) mod traffic;
+pub mod unsent;
+
 use splitbrain_base::lang::{Lang, LocalizedText};
 use splitbrain_scenario::prediction::is_question;
 

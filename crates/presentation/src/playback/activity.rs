@@ -9,11 +9,11 @@ use splitbrain_sim::script_hooks::ScriptHooks;
 use splitbrain_sim::time::Time;
 use splitbrain_sim::world::network::Latency;
 
+use crate::cluster::roles::MessageClass;
 use crate::playback::Playback;
 use crate::player::Player;
 use crate::protocol_view::ProtocolView;
-use crate::roles::MessageClass;
-use crate::settling::Activity;
+use crate::verdict::settling::Activity;
 
 /// A run that loses its liveness goal more often than this without an answer is in a livelock.
 const GOAL_LOSSES_MAX: usize = 3;

@@ -2,7 +2,7 @@
 
 use splitbrain_sim::protocol::{NodeId, Protocol};
 
-use crate::membership::{Belief, BeliefChange};
+use crate::cluster::membership::{Belief, BeliefChange};
 use crate::views::MembershipView;
 
 pub(super) struct BeliefLog {

@@ -2,8 +2,8 @@
 
 use splitbrain_sim::protocol::NodeId;
 
-use crate::byzantine::Byzantine;
-use crate::lanes::Clients;
+use crate::cluster::byzantine::Byzantine;
+use crate::events::lanes::Clients;
 use crate::playback::Playback;
 use crate::player::Moment;
 use crate::protocol_view::ProtocolView;

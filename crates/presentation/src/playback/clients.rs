@@ -2,14 +2,14 @@
 
 use splitbrain_sim::request_text::RequestText;
 
-use crate::history::ClientAct;
-use crate::lanes::{Clients, Lanes};
-use crate::ledger::Ledger;
-use crate::notation::ShortHolding;
+use crate::clients::history::ClientAct;
+use crate::clients::ledger::Ledger;
+use crate::events::lanes::{Clients, Lanes};
 use crate::playback::Playback;
 use crate::protocol_view::ProtocolView;
-use crate::replication_scheme::ReplicationScheme;
 use crate::run_views::ClientRun;
+use crate::text::notation::ShortHolding;
+use crate::topics::replication_scheme::ReplicationScheme;
 
 impl<P: ProtocolView> ClientRun for Playback<P> {
     fn kind(&self) -> Clients {

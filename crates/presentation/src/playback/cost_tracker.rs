@@ -12,9 +12,8 @@ use splitbrain_sim::scheduler::Simulation;
 use splitbrain_sim::time::Time;
 use splitbrain_sim::world::network::Link;
 
-use crate::costs::*;
-use crate::lanes::At;
-use crate::ledger::Ledger;
+use crate::clients::ledger::Ledger;
+use crate::events::lanes::At;
 use crate::naming::Naming;
 use crate::playback::activity::LongestWaits;
 use crate::playback::belief_log::BeliefLog;
@@ -22,6 +21,7 @@ use crate::playback::lane_log::LaneLog;
 use crate::playback::lock_history::LockHistory;
 use crate::playback::role_log::RoleLog;
 use crate::protocol_view::ProtocolView;
+use crate::topics::costs::*;
 
 pub(super) struct CostTracker<P: Protocol> {
     works: Vec<Work>,

@@ -7,20 +7,20 @@ use splitbrain_sim::protocol::NodeId;
 use splitbrain_sim::request_text::RequestText;
 use splitbrain_sim::time::Time;
 
-use crate::checks::Check;
-use crate::description::DescribedItem;
-use crate::history::ClientAct;
-use crate::identity::EventIdentity;
+use crate::clients::history::ClientAct;
+use crate::cluster::description::DescribedItem;
+use crate::comparison::identity::EventIdentity;
+use crate::events::timeline::EventDetails;
 use crate::naming::Naming;
 use crate::playback::Playback;
 use crate::playback::script::ScriptMethods;
 use crate::player::{Cone, EventView, Moment, NodeView, PropertyView, ViolationView, Window};
 use crate::protocol_view::ProtocolView;
-use crate::ring_report::ToldRequest;
 use crate::run_text;
 use crate::run_views::{RunWords, SimulatedRun};
 use crate::shown::ShownMark;
-use crate::timeline::EventDetails;
+use crate::topics::ring_report::ToldRequest;
+use crate::verdict::checks::Check;
 
 /// Where a player finds its tables. While one is missing, its methods return nothing, so the code
 /// that calls them has to load together with the table.

@@ -8,15 +8,15 @@ use splitbrain_sim::scheduler::node_runtime::NodeRuntime;
 use splitbrain_sim::time::Time;
 use splitbrain_sim::world::{Node, World};
 
-use crate::costs::Attribution;
-use crate::description::{
+use crate::cluster::description::{
     DescribedItem, DescribedNode, Description, Drain, node_tint, stands_left,
 };
 use crate::playback::Playback;
 use crate::player::{Moment, Player};
 use crate::protocol_view::ProtocolView;
 use crate::shown::{Expiry, Item, Shown, ShownMessage, SlotKind, Slots, Tint};
-use crate::writer_names::name_in_description;
+use crate::text::writer_names::name_in_description;
+use crate::topics::costs::Attribution;
 
 /// The columns of a log in a run that has more requests than the protocol gives it columns.
 const LONG_LOG: u8 = 5;

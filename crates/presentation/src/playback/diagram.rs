@@ -8,10 +8,10 @@ use splitbrain_sim::recording::trace::{
 };
 use splitbrain_sim::time::Time;
 
+use crate::events::window::LABELLED_MAX;
 use crate::playback::Playback;
 use crate::player::*;
 use crate::protocol_view::ProtocolView;
-use crate::window::LABELLED_MAX;
 
 /// Number of slots in which the events of a window are counted.
 const DENSITY_SLOTS: u64 = 240;

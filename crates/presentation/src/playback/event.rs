@@ -4,14 +4,14 @@ use splitbrain_base::lang::Lang;
 use splitbrain_base::text;
 use splitbrain_sim::event::Event;
 
-use crate::event_text;
-use crate::history::ClientAct;
+use crate::clients::history::ClientAct;
 use crate::naming::Naming;
 use crate::playback::{Playback, pick};
 use crate::player::{Cone, EventView, Player};
 use crate::protocol_view::ProtocolView;
 use crate::run_views::{ClientRun, RingRun};
 use crate::script::words::told;
+use crate::text::event_text;
 
 /// The cost of formatting one effect, counted in interpreter steps.
 const EFFECT_TEXT_STEPS: u64 = 100;

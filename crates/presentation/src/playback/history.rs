@@ -4,7 +4,7 @@
 use splitbrain_sim::event::EventKind;
 use splitbrain_sim::protocol::Effect;
 
-use crate::history::ClientAct;
+use crate::clients::history::ClientAct;
 use crate::playback::Playback;
 use crate::protocol_view::ProtocolView;
 

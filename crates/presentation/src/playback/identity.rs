@@ -11,7 +11,7 @@ use splitbrain_sim::event::{Event, EventKind, MessageId};
 use splitbrain_sim::fingerprint::Fingerprint;
 use splitbrain_sim::protocol::{Effect, NodeId};
 
-use crate::identity::{EventIdentity, fingerprint};
+use crate::comparison::identity::{EventIdentity, fingerprint};
 use crate::playback::Playback;
 use crate::playback::remarks::FINDINGS_MAX;
 use crate::protocol_view::ProtocolView;

@@ -8,8 +8,8 @@ use splitbrain_sim::protocol::{Effect, NodeId};
 use splitbrain_sim::recording::run::Run;
 use splitbrain_sim::scheduler::Simulation;
 
-use crate::lanes::requests::{Reaction, TimedStep};
-use crate::lanes::{At, ClientOperation, Clients, HeldSpan, Lanes, OperationEnd};
+use crate::events::lanes::requests::{Reaction, TimedStep};
+use crate::events::lanes::{At, ClientOperation, Clients, HeldSpan, Lanes, OperationEnd};
 use crate::protocol_view::ProtocolView;
 
 #[derive(Default)]

@@ -4,10 +4,10 @@ use splitbrain_judge::session::SessionStep;
 use splitbrain_sim::event::{Event, EventKind};
 use splitbrain_sim::protocol::{Effect, NodeId};
 
-use crate::costs::Attribution;
-use crate::lanes::At;
-use crate::ledger::Ledger;
+use crate::clients::ledger::Ledger;
+use crate::events::lanes::At;
 use crate::protocol_view::ProtocolView;
+use crate::topics::costs::Attribution;
 
 impl Ledger {
     /// Enters an event of a node. Only a client node has the `steps` of a session.

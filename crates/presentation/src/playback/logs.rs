@@ -1,12 +1,12 @@
 //! The replicated log of a playback.
 
-use crate::lanes::At;
-use crate::logs::signatures::Signatures;
-use crate::logs::{LogMessage, Logs, Origin};
+use crate::events::lanes::At;
 use crate::playback::Playback;
 use crate::player::*;
 use crate::protocol_view::ProtocolView;
 use crate::run_views::LogRun;
+use crate::topics::logs::signatures::Signatures;
+use crate::topics::logs::{LogMessage, Logs, Origin};
 
 impl<P: ProtocolView> LogRun for Playback<P> {
     fn logs(&self, at: Moment) -> Option<Logs> {

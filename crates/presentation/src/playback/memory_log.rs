@@ -1,6 +1,6 @@
 //! The log of what the nodes' descriptions remember.
 
-use crate::description::memory::Memory;
+use crate::cluster::description::memory::Memory;
 
 /// The changes of the nodes' memories over a range of events, which grows while a run plays.
 #[derive(Default)]

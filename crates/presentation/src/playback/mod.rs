@@ -44,29 +44,29 @@ use splitbrain_sim::recording::trace::EventRecord;
 use splitbrain_sim::scheduler::SimulationConfig;
 use splitbrain_sim::time::Time;
 
-use crate::allowance::STEPS_AT_ONCE;
-use crate::byzantine::Byzantine;
-use crate::checks::Check;
-use crate::cluster_info::Hue;
-use crate::description::Description;
-use crate::identity::EventIdentity;
-use crate::membership::BeliefChange;
+use crate::cluster::byzantine::Byzantine;
+use crate::cluster::cluster_info::Hue;
+use crate::cluster::description::Description;
+use crate::cluster::membership::BeliefChange;
+use crate::cluster::palette::Palette;
+use crate::cluster::picture::SentMessage;
+use crate::cluster::roles::{MessageClass, NodeRole, Quorum, RoleSpan, unnamed_role};
+use crate::comparison::identity::EventIdentity;
+use crate::events::timeline::EventDetails;
 use crate::naming::Naming;
-use crate::palette::Palette;
-use crate::picture::SentMessage;
 use crate::playback::cost_tracker::CostTracker;
 use crate::playback::deferred::{Analysis, Deferred, Inspection};
 use crate::playback::memory_log::MemoryLog;
 use crate::playback::picture::ShownCache;
 use crate::player::*;
 use crate::protocol_view::ProtocolView;
-use crate::ring_data::RingPicture;
-use crate::roles::{MessageClass, NodeRole, Quorum, RoleSpan, unnamed_role};
 use crate::run_views::{ClientRun, LogRun, RingRun, RunWords, SimulatedRun, StripeRun};
+use crate::script::allowance::STEPS_AT_ONCE;
 use crate::script::run::ScriptRun;
 use crate::script::view::ANSWERED;
 use crate::shown::{ShownMessage, Slots, Tint};
-use crate::timeline::EventDetails;
+use crate::topics::ring_data::RingPicture;
+use crate::verdict::checks::Check;
 
 pub struct Playback<P: ProtocolView> {
     run: Run<P>,

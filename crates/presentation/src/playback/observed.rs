@@ -4,9 +4,9 @@ use splitbrain_sim::event::EventCategory;
 use splitbrain_sim::protocol::NodeId;
 use splitbrain_sim::scheduler::Simulation;
 
-use crate::description::DescribedItem;
-use crate::description::memory::{EVENTS_GIVEN_UP, EVENTS_REMEMBERED, NodeEvent};
-use crate::narration::unsent::unsent_by;
+use crate::cluster::description::DescribedItem;
+use crate::cluster::description::memory::{EVENTS_GIVEN_UP, EVENTS_REMEMBERED, NodeEvent};
+use crate::notes::unsent::unsent_by;
 use crate::playback::Playback;
 use crate::playback::memory_log::MemoryLog;
 use crate::player::Moment;

@@ -16,14 +16,14 @@ use splitbrain_sim::world::network::Link;
 use splitbrain_sim::world::partition::isolated_nodes;
 use splitbrain_sim::world::{Node, World};
 
-use crate::costs::{Block, BlockView, Lock, LockView};
-use crate::notation::StatePart;
-use crate::picture::{CROWD, SentMessage};
+use crate::cluster::picture::{CROWD, SentMessage};
 use crate::playback::Playback;
 use crate::playback::diagram::reach_permille;
 use crate::player::*;
 use crate::protocol_view::ProtocolView;
 use crate::shown::Shown;
+use crate::text::notation::StatePart;
+use crate::topics::costs::{Block, BlockView, Lock, LockView};
 
 /// How long a lost message stays visible, in µs of simulated time.
 const LOSS_SHOWN_US: u64 = 6_000;

@@ -7,10 +7,8 @@ use splitbrain_sim::recording::run::Run;
 use splitbrain_sim::sort::sort_by_number;
 use splitbrain_sim::time::Time;
 
-use crate::checks::{BYZANTINE_NODE, Check, SoFar};
-use crate::costs::BlockView;
-use crate::lanes::Clients;
-use crate::ledger::Request;
+use crate::clients::ledger::Request;
+use crate::events::lanes::Clients;
 use crate::naming::Naming;
 use crate::playback::{Playback, pick};
 use crate::player::*;
@@ -18,6 +16,8 @@ use crate::protocol_view::ProtocolView;
 use crate::run_views::ClientRun;
 use crate::script::run::{MissedGoal, OpenGoals};
 use crate::script::view::ANSWERED;
+use crate::topics::costs::BlockView;
+use crate::verdict::checks::{BYZANTINE_NODE, Check, SoFar};
 
 const NO_CLIENT_SERVED: StaticText =
     StaticText::new("no client has been served yet", "尚无客户端得到服务");

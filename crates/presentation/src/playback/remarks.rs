@@ -4,16 +4,16 @@ use splitbrain_base::lang::LocalizedText;
 use splitbrain_base::localized;
 use splitbrain_sim::protocol::Effect;
 
-use crate::logs::Origin;
-use crate::logs::commit_word::commit_word;
 use crate::playback::Playback;
 use crate::player::{EventCategory, Moment, Player};
 use crate::protocol_view::ProtocolView;
 use crate::refusal::{NodeStep, Refusal};
 use crate::remark::{Remark, RemarkKind, Remarked};
 use crate::request_form::{self, Requester};
-use crate::ring_report::ToldRequest;
 use crate::run_views::{ClientRun, LogRun, RingRun, RunWords};
+use crate::topics::logs::Origin;
+use crate::topics::logs::commit_word::commit_word;
+use crate::topics::ring_report::ToldRequest;
 
 /// A script may write any number of notes in one event.
 const REMARKS_MAX: usize = 8;

@@ -7,10 +7,10 @@ use splitbrain_sim::protocol::NodeId;
 use crate::playback::Playback;
 use crate::player::*;
 use crate::protocol_view::ProtocolView;
-use crate::ring_data::{Comparing, KeyPath, RingPicture};
-use crate::ring_report::{Report, ToldRequest};
 use crate::run_views::RingRun;
-use crate::unavailable_keys::UnavailableKeys;
+use crate::topics::ring_data::{Comparing, KeyPath, RingPicture};
+use crate::topics::ring_report::{Report, ToldRequest};
+use crate::topics::unavailable_keys::UnavailableKeys;
 
 impl<P: ProtocolView> RingRun for Playback<P> {
     fn picture(&self, viewer: Option<NodeId>, at: Moment) -> Option<Rc<RingPicture>> {

@@ -2,8 +2,8 @@
 
 use splitbrain_sim::protocol::NodeId;
 
-use crate::lanes::At;
-use crate::roles::{NodeRole, RoleSpan};
+use crate::cluster::roles::{NodeRole, RoleSpan};
+use crate::events::lanes::At;
 
 #[derive(Default)]
 pub(super) struct RoleLog {

@@ -7,17 +7,17 @@ use splitbrain_sim::protocol::{Effects, NodeId};
 use splitbrain_sim::time::Time;
 use splitbrain_sim::world::World;
 
-use crate::allowance::Allowance;
-use crate::lanes::At;
+use crate::events::lanes::At;
 use crate::playback::Playback;
 use crate::playback::properties::first_stall;
 use crate::player::{Moment, Player, ViolationView};
 use crate::protocol_view::ProtocolView;
+use crate::script::allowance::Allowance;
 use crate::script::marks::{MarkedNote, Marks, NoteMark};
 use crate::script::requests::FormsByNode;
 use crate::script::run::{MessageWords, OpenGoals, RanPart, ScriptRun, Transactions};
+use crate::script::table::Table;
 use crate::shown::ShownMark;
-use crate::table::Table;
 
 /// The most marks, and the most messages with words, that the diagram of a run has.
 const MARKS_MAX: usize = 2_000;

@@ -5,15 +5,15 @@ use std::any::Any;
 use splitbrain_base::lang::Lang;
 use splitbrain_sim::protocol::{NodeId, StateValue};
 
-use crate::costs::Costs;
 use crate::dyn_protocol::DynProtocol;
+use crate::events::timeline::LaneState;
 use crate::naming::Naming;
 use crate::playback::Playback;
 use crate::player::*;
 use crate::protocol_view::ProtocolView;
 use crate::run_views::SimulatedRun;
-use crate::settling::Activity;
-use crate::timeline::LaneState;
+use crate::topics::costs::Costs;
+use crate::verdict::settling::Activity;
 
 impl<P: ProtocolView> SimulatedRun for Playback<P> {
     fn activity(&self) -> Option<Activity> {

@@ -6,7 +6,7 @@ use crate::playback::Playback;
 use crate::player::*;
 use crate::protocol_view::ProtocolView;
 use crate::run_views::StripeRun;
-use crate::stripe::Stripe;
+use crate::topics::stripe::Stripe;
 
 impl<P: ProtocolView> StripeRun for Playback<P> {
     fn has_stripe(&self) -> bool {

@@ -4,12 +4,12 @@ use splitbrain_base::lang::Lang;
 use splitbrain_sim::event::EventKind;
 use splitbrain_sim::protocol::{Effect, Goal, NodeId};
 
-use crate::description::{chip, node_tint};
+use crate::cluster::description::{chip, node_tint};
+use crate::events::timeline::{EventDetails, LaneState, Tinted};
 use crate::playback::Playback;
 use crate::playback::description::drain;
 use crate::protocol_view::ProtocolView;
 use crate::shown::{Item, Tone};
-use crate::timeline::{EventDetails, LaneState, Tinted};
 
 /// A script may write any number of notes in one event.
 const NOTES_MAX: usize = 8;

@@ -5,7 +5,7 @@ use splitbrain_base::lang::LocalizedText;
 use splitbrain_sim::protocol::NodeId;
 use splitbrain_sim::time::Time;
 
-use crate::lanes::{At, HeldSpan};
+use crate::events::lanes::{At, HeldSpan};
 
 /// How many of the latest bars are searched for the one that a mark names.
 const BARS_SEARCHED: usize = 200;

@@ -6,7 +6,7 @@ use splitbrain_base::lang::Lang;
 use splitbrain_sim::protocol::NodeId;
 use splitbrain_sim::request_text::RequestText;
 
-use crate::cluster_info::ClusterInfo;
+use crate::cluster::cluster_info::ClusterInfo;
 use crate::request_form::{self, RequestForm};
 
 /// The forms that each node takes. By default, every node takes all forms of its cluster.

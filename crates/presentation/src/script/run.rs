@@ -5,12 +5,12 @@ use splitbrain_base::localized;
 use splitbrain_sim::protocol::NodeId;
 use splitbrain_sim::time::Time;
 
-use crate::history::{Edn, Outcome};
+use crate::clients::history::{Edn, Outcome};
 use crate::player::Moment;
-use crate::property_view::ViolationView;
 use crate::script::marks::Marks;
 use crate::script::requests::FormsByNode;
-use crate::table::Table;
+use crate::script::table::Table;
+use crate::verdict::property_view::ViolationView;
 
 /// A transaction that a script has recorded with `history`.
 pub struct RecordedTransaction {

@@ -10,13 +10,13 @@ use splitbrain_sim::time::Time;
 use splitbrain_sim::world::network::Network;
 use splitbrain_sim::world_view::WorldView;
 
-use crate::cluster_info::PropertyText;
+use crate::cluster::cluster_info::PropertyText;
 use crate::script::marks::NoteMark;
 use crate::script::requests::FormsByNode;
 use crate::script::run::{MessageWords, OpenGoals, RanPart, Recorded};
+use crate::script::table::{Checks, Table};
 use crate::script::warning::{RuleOff, Warning};
 use crate::shown::ShownMark;
-use crate::table::{Checks, Table};
 
 /// The reasons why a single run can leave a script's property unchecked.
 pub const NEITHER_TRUE_NOR_FALSE: StaticText =
@@ -45,7 +45,7 @@ pub struct Doubt {
     pub line: u32,
     pub column: u32,
     /// In lower case, without a full stop.
-    #[serde(with = "crate::worker_message::TextDef")]
+    #[serde(with = "crate::export::worker_message::TextDef")]
     pub text: LocalizedText,
 }
 

@@ -8,7 +8,7 @@ use splitbrain_base::lang::LocalizedText;
 pub struct RuleOff {
     pub key: String,
     pub value: String,
-    #[serde(with = "crate::worker_message::TextDef")]
+    #[serde(with = "crate::export::worker_message::TextDef")]
     pub title: LocalizedText,
 }
 
@@ -19,7 +19,7 @@ pub struct Warning {
     /// The line in the script, from 1.
     pub line: Option<u32>,
     /// In lower case, without a full stop.
-    #[serde(with = "crate::worker_message::TextDef")]
+    #[serde(with = "crate::export::worker_message::TextDef")]
     pub text: LocalizedText,
 }
 

@@ -4,8 +4,8 @@ use serde::{Deserialize, Serialize};
 use splitbrain_explorer::protocol_search::escape::Escape;
 use splitbrain_explorer::settings::{Counts, Reductions};
 
+use crate::export::worker_message;
 use crate::model_check::report::{CheckReport, RuleSearch};
-use crate::worker_message;
 
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
 pub struct SearchReport {

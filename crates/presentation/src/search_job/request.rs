@@ -3,7 +3,7 @@
 use serde::{Deserialize, Serialize};
 use splitbrain_explorer::budget::Budget;
 
-use crate::worker_message;
+use crate::export::worker_message;
 
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 pub struct SearchRequest {

@@ -5,7 +5,7 @@ use std::fmt::Display;
 use splitbrain_base::label::Label;
 use splitbrain_base::lang::{Lang, LocalizedText};
 
-use crate::cluster_info::MessageKind;
+use crate::cluster::cluster_info::MessageKind;
 use crate::shown::{Report, Tint};
 
 /// A message in every picture: a label of one or more fields, and shorter forms of it.

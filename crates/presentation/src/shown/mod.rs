@@ -27,8 +27,8 @@ use std::fmt::Display;
 use splitbrain_base::lang::{Lang, LocalizedText};
 use splitbrain_sim::protocol::NodeId;
 
-use crate::cluster_info::Hue;
-use crate::palette::fixed_hue;
+use crate::cluster::cluster_info::Hue;
+use crate::cluster::palette::fixed_hue;
 pub use crate::shown::item::{Cell, Count, Expiry, Item, Lease, Report, Tone};
 pub use crate::shown::mark::{FINDINGS_MAX, Observed, ShownMark};
 pub use crate::shown::message::ShownMessage;

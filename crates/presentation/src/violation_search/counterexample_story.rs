@@ -9,8 +9,8 @@ use splitbrain_sim::protocol::PropertyKind;
 use crate::localized;
 use crate::narration::causes::with_causes;
 use crate::narration::own_notes;
-use crate::narration::words::{property_name, sentence};
 use crate::player::{ParamText, Player, ViolationView};
+use crate::text::words::{property_name, sentence};
 
 pub(crate) const IN_EVERY_SCHEDULE: StaticText = FOUND;
 pub(crate) const WITH_CLOCKS: StaticText = StaticText::new(

@@ -1,9 +1,9 @@
 //! Connected groups, against a naive transitive closure.
 
 use splitbrain_base::lang::Lang;
-use splitbrain_presentation::groups::{components, groups};
+use splitbrain_presentation::cluster::groups::{components, groups};
+use splitbrain_presentation::cluster::roles::{NodeRole, Quorum, RoleStyle};
 use splitbrain_presentation::player::{NodeLook, Picture, Status};
-use splitbrain_presentation::roles::{NodeRole, Quorum, RoleStyle};
 use splitbrain_sim::protocol::NodeId;
 use splitbrain_sim::scheduler::random::{Stream, draw};
 

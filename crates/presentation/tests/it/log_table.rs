@@ -1,10 +1,10 @@
 //! The log table at every moment of every story: its cells, counts and explanation agree.
 
 use splitbrain_catalog as catalog;
-use splitbrain_presentation::logs::explanation::explain;
-use splitbrain_presentation::logs::table::{CommitsAtCrashes, LogTable};
-use splitbrain_presentation::logs::{LogEntry, Share};
 use splitbrain_presentation::player::{Moment, Player};
+use splitbrain_presentation::topics::logs::explanation::explain;
+use splitbrain_presentation::topics::logs::table::{CommitsAtCrashes, LogTable};
+use splitbrain_presentation::topics::logs::{LogEntry, Share};
 use splitbrain_scenario_testkit::runs::{finished, open};
 use splitbrain_sim::protocol::NodeId;
 use splitbrain_sim::time::Time;

@@ -1,10 +1,10 @@
 //! What the page says of replicated logs: of Figure 8 of the Raft paper, moment by moment.
 
 use splitbrain_base::lang::Lang;
-use splitbrain_presentation::logs::attempts::{Attempt, ClientMessages, Fate, Told};
-use splitbrain_presentation::logs::status::{Obstacle, Status};
-use splitbrain_presentation::logs::{ServerLog, Share, folded};
 use splitbrain_presentation::player::Moment;
+use splitbrain_presentation::topics::logs::attempts::{Attempt, ClientMessages, Fate, Told};
+use splitbrain_presentation::topics::logs::status::{Obstacle, Status};
+use splitbrain_presentation::topics::logs::{ServerLog, Share, folded};
 use splitbrain_scenario::gallery::build::requests;
 use splitbrain_scenario::scenario::Scenario;
 use splitbrain_scenario_testkit::generate;

@@ -1,11 +1,11 @@
 //! Compared sides as rows: what an operation costs in peace, who had to wait, and which promises
 //! hold, in the story that compares ways to replicate.
 
-use splitbrain_presentation::lanes::verdict::{JudgedLanes, Status};
+use splitbrain_presentation::comparison::side_row::SideRow;
+use splitbrain_presentation::comparison::side_row::price::{Price, Prices, in_peace, measure};
+use splitbrain_presentation::comparison::side_row::summary::{Summary, rungs, summary};
+use splitbrain_presentation::events::lanes::verdict::{JudgedLanes, Status};
 use splitbrain_presentation::player::{Moment, Player};
-use splitbrain_presentation::side_row::SideRow;
-use splitbrain_presentation::side_row::price::{Price, Prices, in_peace, measure};
-use splitbrain_presentation::side_row::summary::{Summary, rungs, summary};
 use splitbrain_scenario::scenario::Scenario;
 use splitbrain_scenario_testkit::runs::{finished, finished_sides, open};
 use splitbrain_sim::protocol::NodeId;

@@ -4,8 +4,8 @@ use std::fmt::Display;
 
 use splitbrain_judge::operation::Action;
 use splitbrain_judge::session::Access;
-use splitbrain_presentation::lanes::value_text;
-use splitbrain_presentation::roles::{NodeRole, RoleKind, RoleStyle};
+use splitbrain_presentation::cluster::roles::{NodeRole, RoleKind, RoleStyle};
+use splitbrain_presentation::events::lanes::value_text;
 
 use crate::register_clients::key_name;
 use crate::replicated_log::update_text;

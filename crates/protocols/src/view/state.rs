@@ -1,7 +1,7 @@
 //! A node's state in either language.
 
 use splitbrain_base::lang::{Lang, StaticText};
-use splitbrain_presentation::notation::StatePart;
+use splitbrain_presentation::text::notation::StatePart;
 use splitbrain_sim::protocol::StateRows;
 
 use crate::view::phrases::{PhrasedState, Phrases};

@@ -3,7 +3,7 @@
 use splitbrain_base::lang::StaticText;
 use splitbrain_judge::clients::WatchedClients;
 use splitbrain_judge::operation::Action;
-use splitbrain_presentation::checks::{SoFar, TOO_MANY_ORDERS, unless};
+use splitbrain_presentation::verdict::checks::{SoFar, TOO_MANY_ORDERS, unless};
 use splitbrain_sim::protocol::Property;
 
 use crate::register_clients::{FRESH, LINEARIZABLE};

@@ -2,7 +2,7 @@
 //! are easy to get wrong.
 
 use splitbrain_judge::operation::Action;
-use splitbrain_presentation::lanes::{ClientOperation, OperationEnd};
+use splitbrain_presentation::events::lanes::{ClientOperation, OperationEnd};
 use splitbrain_scenario::gallery::build::requests;
 use splitbrain_scenario::scenario::Scenario;
 use splitbrain_scenario_testkit::runs::{finished, open, set, violated_in};

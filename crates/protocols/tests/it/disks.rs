@@ -3,7 +3,7 @@
 use splitbrain_base::lang::Lang;
 use splitbrain_catalog::PROTOCOLS;
 use splitbrain_presentation::player::{Moment, Player};
-use splitbrain_presentation::stripe::{ReadOutcome, Stripe};
+use splitbrain_presentation::topics::stripe::{ReadOutcome, Stripe};
 use splitbrain_scenario::link;
 use splitbrain_scenario_testkit::runs::{finished, open, violated, violated_in};
 use splitbrain_sim::protocol::NodeId;

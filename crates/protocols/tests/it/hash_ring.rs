@@ -4,7 +4,7 @@
 use splitbrain_base::lang::Lang;
 use splitbrain_catalog as catalog;
 use splitbrain_presentation::player::{Moment, Player, Verdict};
-use splitbrain_presentation::ring_data::{ComparisonRow, KEYS_DRAWN_MAX};
+use splitbrain_presentation::topics::ring_data::{ComparisonRow, KEYS_DRAWN_MAX};
 use splitbrain_protocols::hash_ring::{HashRing, Written};
 use splitbrain_scenario::registry;
 use splitbrain_scenario::scenario::{Scenario, TimedRequest};

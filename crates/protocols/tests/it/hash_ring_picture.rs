@@ -1,10 +1,10 @@
 //! The numbers of the ring's picture: they give each owner, and all tell of the same change.
 
 use splitbrain_presentation::player::{Moment, Player};
-use splitbrain_presentation::ring_data::{
+use splitbrain_presentation::topics::ring_data::{
     Bars, DOTS_MAX, KeyPath, PlacedBy, RingChange, RingPicture,
 };
-use splitbrain_presentation::ring_report::Subject;
+use splitbrain_presentation::topics::ring_report::Subject;
 use splitbrain_protocols::hash_ring::name;
 use splitbrain_scenario_testkit::runs::{finished, open};
 use splitbrain_sim::time::Time;

@@ -9,10 +9,10 @@ use splitbrain_import::history::view::{Choices, ImportedHistory, Status as Verdi
 use splitbrain_judge::operation::Action;
 use splitbrain_judge::transactions::level::Level as Isolation;
 use splitbrain_judge::verdict::Level;
+use splitbrain_presentation::events::lanes::explanation::OperationText;
+use splitbrain_presentation::events::lanes::verdict::{JudgedLanes, Promise, Status};
+use splitbrain_presentation::events::lanes::{ClientOperation, value_text};
 use splitbrain_presentation::export::Format;
-use splitbrain_presentation::lanes::explanation::OperationText;
-use splitbrain_presentation::lanes::verdict::{JudgedLanes, Promise, Status};
-use splitbrain_presentation::lanes::{ClientOperation, value_text};
 use splitbrain_presentation::player::Player;
 use splitbrain_scenario::scenario::{Scenario, TimedRequest};
 use splitbrain_scenario::validate;

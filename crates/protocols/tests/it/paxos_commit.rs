@@ -3,8 +3,8 @@
 
 use splitbrain_base::lang::Lang;
 use splitbrain_catalog::PROTOCOLS;
-use splitbrain_presentation::costs::{Costs, Path as Critical};
 use splitbrain_presentation::player::{Moment, Player, Verdict};
+use splitbrain_presentation::topics::costs::{Costs, Path as Critical};
 use splitbrain_scenario::comparison;
 use splitbrain_scenario::scenario::{Scenario, TimedRequest};
 use splitbrain_scenario::validate;

@@ -3,9 +3,9 @@
 
 use std::collections::BTreeSet;
 
-use splitbrain_presentation::logs::explanation::explain;
-use splitbrain_presentation::logs::table::{CommitsAtCrashes, LogTable};
 use splitbrain_presentation::player::{Moment, Player};
+use splitbrain_presentation::topics::logs::explanation::explain;
+use splitbrain_presentation::topics::logs::table::{CommitsAtCrashes, LogTable};
 use splitbrain_protocols::pbft::{Digest, Message, Pbft, Proposal, Timer, ViewChange};
 use splitbrain_scenario::registry;
 use splitbrain_scenario::scenario::Scenario;

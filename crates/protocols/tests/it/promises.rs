@@ -4,7 +4,7 @@
 use std::fs;
 
 use splitbrain_base::lang::Lang;
-use splitbrain_presentation::lanes::verdict::{JudgedLanes, SHOWN, Status, level_text};
+use splitbrain_presentation::events::lanes::verdict::{JudgedLanes, SHOWN, Status, level_text};
 use splitbrain_protocols::backup::{Note, PrimaryBackup};
 use splitbrain_protocols::chain::ChainReplication;
 use splitbrain_protocols::dynamo::Dynamo;

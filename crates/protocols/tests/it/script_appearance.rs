@@ -2,7 +2,7 @@
 
 use splitbrain_catalog::{self as catalog, own_scripts};
 use splitbrain_presentation::player::{Moment, Player};
-use splitbrain_presentation::table::{Table, Tone};
+use splitbrain_presentation::script::table::{Table, Tone};
 use splitbrain_scenario_testkit::runs::finished;
 
 const NODE: &str = "node A { let x = 3; on start { send Hi() to me }; on Hi() { } }\n";

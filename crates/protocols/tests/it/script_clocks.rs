@@ -1,7 +1,7 @@
 //! Clocks with a declared skew, and timers that wait for them.
 
 use splitbrain_base::lang::Lang;
-use splitbrain_presentation::settling::EndState;
+use splitbrain_presentation::verdict::settling::EndState;
 use splitbrain_scenario_testkit::runs::{finished, grown, scripted, told, violated, violated_in};
 use splitbrain_sim::{Fault, NodeId};
 

@@ -4,8 +4,8 @@
 use std::fs;
 use std::path::{Path, PathBuf};
 
-use splitbrain_presentation::run_verdict::{Gap, RunVerdict};
-use splitbrain_presentation::settling::EndState;
+use splitbrain_presentation::verdict::run_verdict::{Gap, RunVerdict};
+use splitbrain_presentation::verdict::settling::EndState;
 use splitbrain_scenario_testkit::runs::{finished, grown, link_of, open, violated_in};
 use splitbrain_scenario_testkit::schedules::count;
 use splitbrain_scenario_testkit::schedules::scripts::Script;

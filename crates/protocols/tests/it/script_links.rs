@@ -9,7 +9,7 @@ use splitbrain_explorer::protocol_model::ProtocolModel;
 use splitbrain_explorer::replay;
 use splitbrain_explorer::settings::{SearchStatus, Settings};
 use splitbrain_presentation::dyn_protocol::DynProtocol;
-use splitbrain_presentation::settling::EndState;
+use splitbrain_presentation::verdict::settling::EndState;
 use splitbrain_scenario::scenario::Scenario;
 use splitbrain_scenario_testkit::runs::{
     finished, grown, link_of, scripted, told, violated, violated_in,

@@ -2,10 +2,10 @@
 
 use splitbrain_base::lang::Lang;
 use splitbrain_catalog::{setup_of, validate};
-use splitbrain_presentation::caveats::beyond_tolerance;
-use splitbrain_presentation::history::{ClientEventKind, client_history};
-use splitbrain_presentation::roles::MessageClass;
-use splitbrain_presentation::settling::EndState;
+use splitbrain_presentation::clients::history::{ClientEventKind, client_history};
+use splitbrain_presentation::cluster::roles::MessageClass;
+use splitbrain_presentation::verdict::caveats::beyond_tolerance;
+use splitbrain_presentation::verdict::settling::EndState;
 use splitbrain_scenario_testkit::runs::{finished, grown, scripted, told, violated};
 use splitbrain_sim::{Fault, MessageName, NodeId, RequestText};
 

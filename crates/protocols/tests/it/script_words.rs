@@ -4,7 +4,7 @@ use splitbrain_base::lang::Lang;
 use splitbrain_catalog::own_scripts;
 use splitbrain_presentation::player::{Moment, Player};
 use splitbrain_presentation::script::marks::NoteMark;
-use splitbrain_presentation::table::Tone;
+use splitbrain_presentation::script::table::Tone;
 use splitbrain_scenario::gallery::build::{add_fault, crash};
 use splitbrain_scenario::scenario::Scenario;
 use splitbrain_scenario_testkit::runs::finished;

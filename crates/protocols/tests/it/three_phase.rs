@@ -160,13 +160,14 @@ fn a_clean_commit_costs_what_the_literature_says() {
             player.simulation().costs(end(&*player, &scenario))
         };
         let (three, two) = (costs("threephase"), costs("commit"));
-        let delays = |costs: &splitbrain_presentation::costs::Costs| {
+        let delays = |costs: &splitbrain_presentation::topics::costs::Costs| {
             costs.works[0].to_end.map(|path| path.message_delays)
         };
         assert_eq!((three.sent(), delays(&three)), (5 * n, Some(5)));
         // One acknowledgement from each, which 3PC does not have.
         assert_eq!((two.sent() - n, delays(&two)), (3 * n, Some(3)));
-        let forced = |costs: &splitbrain_presentation::costs::Costs| costs.nodes[1].writes.forced;
+        let forced =
+            |costs: &splitbrain_presentation::topics::costs::Costs| costs.nodes[1].writes.forced;
         assert_eq!((forced(&three), forced(&two)), (3, 2));
     }
 }

@@ -2,8 +2,8 @@
 //! participant, and the two-phase commit column of Gray and Lamport's "Consensus on Transaction
 //! Commit". The cost meters are read at the end of a clean run.
 
-use splitbrain_presentation::costs::{Costs, Path, Writes};
 use splitbrain_presentation::player::{Moment, Player};
+use splitbrain_presentation::topics::costs::{Costs, Path, Writes};
 use splitbrain_scenario_testkit::runs::{finished, open};
 use splitbrain_sim::time::Time;
 

@@ -18,7 +18,7 @@ use splitbrain_experiment::sweep::Sweep;
 use splitbrain_experiment::valid::ValidExperiment;
 use splitbrain_import::decode as decode_file;
 use splitbrain_presentation::comparison::trace_hash;
-use splitbrain_presentation::diagram::hideable::Hideable;
+use splitbrain_presentation::events::diagram::hideable::Hideable;
 use splitbrain_render::display::{DisplayOptions, without_query};
 use splitbrain_render::input::{InputKind, classify};
 use splitbrain_render::open::{Opened, open_file, open_link, open_steps};

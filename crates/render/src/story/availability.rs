@@ -1,7 +1,7 @@
 //! Finds out whether a cluster could serve another request, by running its scenario with one.
 
-use splitbrain_presentation::history::{ClientAct, Outcome};
-use splitbrain_presentation::lanes::OperationEnd;
+use splitbrain_presentation::clients::history::{ClientAct, Outcome};
+use splitbrain_presentation::events::lanes::OperationEnd;
 use splitbrain_presentation::narration::answer::FailedProbe;
 use splitbrain_presentation::narration::requests::client_requests;
 use splitbrain_presentation::player::{Moment, Player, Status};

@@ -14,7 +14,7 @@ use splitbrain_presentation::narration::last_note::EndingContext;
 use splitbrain_presentation::narration::{Narration, ViolationStory};
 use splitbrain_presentation::notes::Note;
 use splitbrain_presentation::player::{FaultOutcome, ParamText, Player};
-use splitbrain_presentation::settling::Settling;
+use splitbrain_presentation::verdict::settling::Settling;
 
 use crate::story::availability::{Probe, probe};
 use crate::story::causes::{blame, date_takeovers, faults_of_later_violation, needed_rule};

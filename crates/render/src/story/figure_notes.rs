@@ -5,7 +5,7 @@ use splitbrain_presentation::narration::stops::{leads_scene, note_on_violation, 
 use splitbrain_presentation::narration::{Narration, ViolationStory};
 use splitbrain_presentation::notes::Note;
 use splitbrain_presentation::player::{Moment, Player};
-use splitbrain_presentation::writer_names::named_note;
+use splitbrain_presentation::text::writer_names::named_note;
 use splitbrain_sim::time::Time;
 
 /// The most notes of one instant that a figure shows together.

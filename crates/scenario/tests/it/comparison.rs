@@ -4,7 +4,7 @@ use proptest::prelude::*;
 use splitbrain_base::lang::Lang;
 use splitbrain_catalog::{self as catalog, PROTOCOLS};
 use splitbrain_presentation::comparison::{Played, timeline};
-use splitbrain_presentation::lanes::Clients;
+use splitbrain_presentation::events::lanes::Clients;
 use splitbrain_scenario::comparison::{self, SIDES_MAX, Variant};
 use splitbrain_scenario::file;
 use splitbrain_scenario::link;

@@ -5,7 +5,7 @@
 //! rank.
 
 use splitbrain_layout::{Point, Rect};
-use splitbrain_presentation::description::{DescribedItem, DescribedNode};
+use splitbrain_presentation::cluster::description::{DescribedItem, DescribedNode};
 use splitbrain_presentation::shown::{Cell, Item, Place, Slot, SlotKind};
 use splitbrain_sim::protocol::NodeId;
 

@@ -6,7 +6,7 @@ mod stack;
 
 use splitbrain_base::lang::Lang;
 use splitbrain_layout::{Point, Rect};
-use splitbrain_presentation::description::{DescribedItem, Description};
+use splitbrain_presentation::cluster::description::{DescribedItem, Description};
 use splitbrain_presentation::player::ClusterInfo;
 use splitbrain_presentation::shown::{Count, Place};
 use splitbrain_sim::protocol::NodeId;

@@ -1,7 +1,7 @@
 //! A node's label with its items under it, each after its heading.
 
 use splitbrain_layout::{Point, Rect};
-use splitbrain_presentation::description::DescribedItem;
+use splitbrain_presentation::cluster::description::DescribedItem;
 use splitbrain_presentation::shown::{Item, Slot, SlotKind};
 
 use crate::cell;

@@ -4,7 +4,7 @@ use std::collections::BTreeMap;
 
 use splitbrain_presentation::dyn_protocol::DynProtocol;
 use splitbrain_presentation::protocol_view::ProtocolView;
-use splitbrain_presentation::settling::Activity;
+use splitbrain_presentation::verdict::settling::Activity;
 use splitbrain_protocols::view::event_phrases::{AnswerPhrase, spell_answer, spell_note};
 use splitbrain_sim::event::{Event, EventKind, LossReason, MessageId};
 use splitbrain_sim::fault::MessageName;

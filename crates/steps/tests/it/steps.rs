@@ -1,6 +1,6 @@
 //! What each step does to a run.
 
-use splitbrain_presentation::settling::{EndState, settling};
+use splitbrain_presentation::verdict::settling::{EndState, settling};
 use splitbrain_scenario::fault_table::{FAULTS, FaultParts};
 use splitbrain_scenario::link::faults::print_fault;
 

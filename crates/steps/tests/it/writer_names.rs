@@ -2,10 +2,10 @@
 
 use splitbrain_base::lang::Lang;
 use splitbrain_catalog as catalog;
-use splitbrain_presentation::narration::reading::named_nodes;
+use splitbrain_presentation::notes::reading::named_nodes;
 use splitbrain_presentation::player::{Moment, Player};
 use splitbrain_presentation::request_form::Entry;
-use splitbrain_presentation::writer_names::{with_ids, with_names};
+use splitbrain_presentation::text::writer_names::{with_ids, with_names};
 use splitbrain_scenario::validate::ValidScenario;
 use splitbrain_scenario::writer_names::ACCOUNTS;
 use splitbrain_scenario::{file, link};

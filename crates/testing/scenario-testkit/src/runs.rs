@@ -5,7 +5,7 @@ use splitbrain_catalog::{self as catalog, PROTOCOLS};
 use splitbrain_presentation::comparison::Played;
 use splitbrain_presentation::narration::highlights::Highlights;
 use splitbrain_presentation::player::Player;
-use splitbrain_presentation::settling::{EndState, settling};
+use splitbrain_presentation::verdict::settling::{EndState, settling};
 use splitbrain_scenario::link;
 use splitbrain_scenario::registry::{self, ProtocolInfo};
 use splitbrain_scenario::scenario::Scenario;

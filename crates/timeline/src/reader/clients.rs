@@ -3,7 +3,9 @@
 use splitbrain_base::lang::Lang;
 use splitbrain_base::text;
 use splitbrain_judge::operation::{Action, Update};
-use splitbrain_presentation::lanes::{ClientOperation, Clients, Lanes, OperationEnd, value_word};
+use splitbrain_presentation::events::lanes::{
+    ClientOperation, Clients, Lanes, OperationEnd, value_word,
+};
 use splitbrain_presentation::player::Hue;
 use splitbrain_sim::protocol::NodeId;
 

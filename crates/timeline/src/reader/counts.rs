@@ -2,7 +2,7 @@
 //! Otherwise its arrows tell all.
 
 use splitbrain_base::text;
-use splitbrain_presentation::description::memory::complete;
+use splitbrain_presentation::cluster::description::memory::complete;
 use splitbrain_presentation::player::EventCategory;
 use splitbrain_presentation::shown::{Count, Report};
 use splitbrain_sim::protocol::NodeId;

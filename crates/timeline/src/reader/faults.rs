@@ -1,6 +1,6 @@
 //! The words and bars of faults.
 
-use splitbrain_presentation::lanes::At;
+use splitbrain_presentation::events::lanes::At;
 use splitbrain_presentation::narration::highlights::fault_words::fault_words;
 use splitbrain_presentation::narration::highlights::faults::share_highlight;
 use splitbrain_presentation::player::{EventCategory, FaultOutcome, Hue};

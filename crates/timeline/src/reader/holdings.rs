@@ -2,13 +2,13 @@
 
 use splitbrain_base::lang::Lang;
 use splitbrain_base::text;
-use splitbrain_presentation::lanes::HeldSpan;
-use splitbrain_presentation::logs::{LogEntry, Origin, ServerLog, term_hue};
-use splitbrain_presentation::membership::Health;
+use splitbrain_presentation::cluster::membership::Health;
+use splitbrain_presentation::cluster::roles::{NodeRole, RoleStyle};
+use splitbrain_presentation::events::lanes::HeldSpan;
+use splitbrain_presentation::events::timeline::Tinted;
 use splitbrain_presentation::player::{EventCategory, Hue, Moment, Player};
-use splitbrain_presentation::roles::{NodeRole, RoleStyle};
 use splitbrain_presentation::shown::Tint;
-use splitbrain_presentation::timeline::Tinted;
+use splitbrain_presentation::topics::logs::{LogEntry, Origin, ServerLog, term_hue};
 use splitbrain_sim::protocol::NodeId;
 
 use crate::reader::{Event, Reader};

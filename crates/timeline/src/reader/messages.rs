@@ -2,10 +2,10 @@
 
 use std::ops::Range;
 
-use splitbrain_presentation::diagram::hideable::Hideable;
-use splitbrain_presentation::hidden::Sign;
+use splitbrain_presentation::cluster::hidden::Sign;
+use splitbrain_presentation::cluster::roles::{MessageClass, RoleStyle};
+use splitbrain_presentation::events::diagram::hideable::Hideable;
 use splitbrain_presentation::player::{EventCategory, Hue, MessageEnd, Moment, Player};
-use splitbrain_presentation::roles::{MessageClass, RoleStyle};
 use splitbrain_sim::sort::sort_by_number;
 
 use crate::reader::{Event, Reader};

@@ -12,16 +12,16 @@ mod variables;
 
 use splitbrain_base::lang::Lang;
 use splitbrain_base::text;
-use splitbrain_presentation::diagram::hideable::HideableSet;
-use splitbrain_presentation::logs::ServerLog;
+use splitbrain_presentation::cluster::roles::NodeRole;
+use splitbrain_presentation::events::diagram::hideable::HideableSet;
+use splitbrain_presentation::events::timeline::EventDetails;
 use splitbrain_presentation::player::{
     EventCategory, EventOutline, Hue, MessageEnd, Moment, Player,
 };
 use splitbrain_presentation::refusal::{Refusal, Weight};
-use splitbrain_presentation::roles::NodeRole;
 use splitbrain_presentation::script::marks::NoteMark;
 use splitbrain_presentation::shown::Count;
-use splitbrain_presentation::timeline::EventDetails;
+use splitbrain_presentation::topics::logs::ServerLog;
 use splitbrain_sim::protocol::NodeId;
 use splitbrain_sim::sort::sort_by_number;
 use splitbrain_sim::time::Time;

@@ -1,7 +1,7 @@
 //! A writer's names in the steps of a timeline, whose lanes don't show ids.
 
 use splitbrain_presentation::player::Player;
-use splitbrain_presentation::writer_names::with_names;
+use splitbrain_presentation::text::writer_names::with_names;
 
 use crate::step::{Kind, TimelineStep};
 

@@ -2,14 +2,14 @@
 
 use splitbrain_base::lang::Lang;
 use splitbrain_base::text;
-use splitbrain_presentation::lanes::At;
-use splitbrain_presentation::logs::commit_word::commit_word;
+use splitbrain_presentation::cluster::roles::RoleStyle;
+use splitbrain_presentation::events::lanes::At;
 use splitbrain_presentation::player::{EventCategory, Hue, Moment};
 use splitbrain_presentation::refusal::{Refusal, Weight};
 use splitbrain_presentation::remark::{Remark, RemarkKind};
-use splitbrain_presentation::roles::RoleStyle;
 use splitbrain_presentation::script::marks::{MarkedNote, NoteMark};
 use splitbrain_presentation::script::words::{briefly, is_unnamed, told};
+use splitbrain_presentation::topics::logs::commit_word::commit_word;
 use splitbrain_sim::protocol::NodeId;
 
 use crate::reader::holdings::role_begun;

@@ -1,11 +1,11 @@
 //! What the steps of a run depend on besides its events.
 
 use splitbrain_base::lang::Lang;
-use splitbrain_presentation::diagram::hideable::HideableSet;
-use splitbrain_presentation::hidden::{Hidden, Sign};
-use splitbrain_presentation::narration::scene::Scene;
-use splitbrain_presentation::narration::unsent::unsent_by;
+use splitbrain_presentation::cluster::hidden::{Hidden, Sign};
+use splitbrain_presentation::events::diagram::hideable::HideableSet;
 use splitbrain_presentation::notes::Note;
+use splitbrain_presentation::notes::scene::Scene;
+use splitbrain_presentation::notes::unsent::unsent_by;
 use splitbrain_presentation::player::{FaultOutcome, Hue, Moment, Player, ViolationView};
 use splitbrain_sim::fault::Fault;
 use splitbrain_sim::protocol::PropertyKind;

@@ -9,7 +9,7 @@ mod tails;
 use std::collections::BTreeMap;
 use std::ops::Range;
 
-use splitbrain_presentation::groups::Group;
+use splitbrain_presentation::cluster::groups::Group;
 use splitbrain_presentation::player::{Hue, LossReason, Moment};
 use splitbrain_sim::protocol::NodeId;
 

@@ -1,6 +1,6 @@
 //! What says nothing new: repeats, late messages and heartbeats.
 
-use splitbrain_presentation::identity::fingerprint;
+use splitbrain_presentation::comparison::identity::fingerprint;
 use splitbrain_presentation::player::Moment;
 use splitbrain_sim::protocol::NodeId;
 use splitbrain_sim::world::network::Link;

@@ -1,7 +1,7 @@
 //! The invariants that make the picture true, over the gallery and over random faults.
 
 use splitbrain_base::lang::Lang;
-use splitbrain_presentation::diagram::hideable::HideableSet;
+use splitbrain_presentation::events::diagram::hideable::HideableSet;
 use splitbrain_presentation::notes::Note;
 use splitbrain_presentation::player::{LocalizedText, Moment, Player};
 use splitbrain_scenario::scenario::Scenario;

@@ -17,7 +17,7 @@ mod order;
 mod pixels;
 
 use splitbrain_base::lang::Lang;
-use splitbrain_presentation::diagram::hideable::HideableSet;
+use splitbrain_presentation::events::diagram::hideable::HideableSet;
 use splitbrain_presentation::player::{Moment, Player};
 use splitbrain_scenario_testkit::runs::{finished, open};
 use splitbrain_timeline::Timeline;

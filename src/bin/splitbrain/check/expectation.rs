@@ -7,7 +7,7 @@ use splitbrain::presentation::comparison::Played;
 use splitbrain::presentation::model_check::details::Caution;
 use splitbrain::presentation::model_check::report::Verdict;
 use splitbrain::presentation::player::{PropertyText, ViolationView};
-use splitbrain::presentation::run_verdict::{Gap, Mismatch, RunVerdict};
+use splitbrain::presentation::verdict::run_verdict::{Gap, Mismatch, RunVerdict};
 use splitbrain::scenario::text::Expectation;
 
 use super::report::Checked;

@@ -4,7 +4,6 @@
 use splitbrain::catalog;
 use splitbrain::catalog::own_scripts::{self, PropertyLines};
 use splitbrain::lang::{Lang, LocalizedText};
-use splitbrain::presentation::checks::Check;
 use splitbrain::presentation::model_check::counterexample::Counterexample;
 use splitbrain::presentation::model_check::details::Explanation;
 use splitbrain::presentation::model_check::report::{
@@ -15,6 +14,7 @@ use splitbrain::presentation::player::{self, Moment, Player, PropertyView};
 use splitbrain::presentation::protocol_view::ProtocolView;
 use splitbrain::presentation::script::view::{Cause, Doubt, NEITHER_TRUE_NOR_FALSE, NODE_HALTED};
 use splitbrain::presentation::script::warning::{Warning, WarningKind};
+use splitbrain::presentation::verdict::checks::Check;
 use splitbrain::scenario::validate::ValidScenario;
 use splitbrain::script::error::{ScriptError, position};
 use splitbrain::sim::Run;

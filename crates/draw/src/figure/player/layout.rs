@@ -2,7 +2,7 @@
 
 use splitbrain_layout::font::Font;
 use splitbrain_layout::{Rect, Size};
-use splitbrain_presentation::grid_threshold::shows_grid;
+use splitbrain_presentation::cluster::grid_threshold::shows_grid;
 
 use crate::figure::FigureKind;
 use crate::figure::player::fit::PICTURE_MIN;

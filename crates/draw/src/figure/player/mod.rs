@@ -19,13 +19,12 @@ use std::rc::Rc;
 
 use splitbrain_base::lang::Lang;
 use splitbrain_layout::Size;
-use splitbrain_presentation::diagram::hideable::HideableSet;
-use splitbrain_presentation::hidden::Hidden;
-use splitbrain_presentation::lanes::verdict::JudgedLanes;
-use splitbrain_presentation::narration::scene;
-use splitbrain_presentation::notes::Note;
+use splitbrain_presentation::cluster::hidden::Hidden;
+use splitbrain_presentation::comparison::side_row::SideRow;
+use splitbrain_presentation::events::diagram::hideable::HideableSet;
+use splitbrain_presentation::events::lanes::verdict::JudgedLanes;
+use splitbrain_presentation::notes::{Note, scene};
 use splitbrain_presentation::player::{Moment, Player, Unit};
-use splitbrain_presentation::side_row::SideRow;
 use splitbrain_sim::time::Time;
 use splitbrain_timeline::axis::Axis;
 use yew::prelude::*;

@@ -3,9 +3,9 @@
 use splitbrain_layout::axes::{Axes, View};
 use splitbrain_layout::side_row::least_height;
 use splitbrain_layout::{Point, Rect, Size};
+use splitbrain_presentation::comparison::side_row::SideRow;
+use splitbrain_presentation::comparison::side_row::summary::summary;
 use splitbrain_presentation::player::Moment;
-use splitbrain_presentation::side_row::SideRow;
-use splitbrain_presentation::side_row::summary::summary;
 use yew::prelude::*;
 
 use crate::figure::player::fit::fitted;

@@ -3,10 +3,10 @@
 use std::rc::Rc;
 
 use splitbrain_layout::Rect;
-use splitbrain_presentation::cluster_view::ClusterView;
-use splitbrain_presentation::grid_threshold::shows_grid;
+use splitbrain_presentation::cluster::cluster_view::ClusterView;
+use splitbrain_presentation::cluster::grid_threshold::shows_grid;
 use splitbrain_presentation::player::{Moment, Picture, Verdict};
-use splitbrain_presentation::table::Table;
+use splitbrain_presentation::script::table::Table;
 use splitbrain_stage::plan::Plan;
 use splitbrain_stage::{Stage, TWO_COLUMNS_MIN};
 use yew::prelude::*;

@@ -3,8 +3,8 @@
 use splitbrain_base::lang::{Lang, LocalizedText};
 use splitbrain_layout::Rect;
 use splitbrain_layout::font::Font;
-use splitbrain_presentation::logs::term_class;
-use splitbrain_presentation::table::{Cell, Table, Tone};
+use splitbrain_presentation::script::table::{Cell, Table, Tone};
+use splitbrain_presentation::topics::logs::term_class;
 use yew::prelude::*;
 
 use crate::figure::player::shapes::{CARD_PADDING, inset, remark, rounded};

@@ -4,8 +4,8 @@ use splitbrain_base::lang::{Lang, LocalizedText, StaticText};
 use splitbrain_base::localized;
 use splitbrain_layout::{Point, Rect};
 use splitbrain_presentation::player::{Moment, Player};
-use splitbrain_presentation::ring_data::ComparisonRow;
-use splitbrain_presentation::table::{Cell, Table, Tone};
+use splitbrain_presentation::script::table::{Cell, Table, Tone};
+use splitbrain_presentation::topics::ring_data::ComparisonRow;
 use yew::prelude::*;
 
 use crate::figure::player::table;

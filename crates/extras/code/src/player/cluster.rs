@@ -5,8 +5,8 @@ use std::collections::BTreeSet;
 
 use splitbrain_base::lang::StaticText;
 use splitbrain_maelstrom::{NodeKind, Trace};
+use splitbrain_presentation::cluster::roles::{NodeRole, RoleStyle};
 use splitbrain_presentation::player::{ClusterInfo, ClusterNode, Hue, MessageKind};
-use splitbrain_presentation::roles::{NodeRole, RoleStyle};
 use splitbrain_sim::protocol::NodeId;
 
 use crate::player::verdict;

@@ -3,8 +3,8 @@
 use std::ops::Range;
 
 use splitbrain_base::lang::LocalizedText;
+use splitbrain_presentation::events::window::LABELLED_MAX;
 use splitbrain_presentation::player::{Band, BandKind, Cone, Mark, Player, Window};
-use splitbrain_presentation::window::LABELLED_MAX;
 use splitbrain_sim::protocol::NodeId;
 use splitbrain_sim::time::Time;
 

@@ -5,7 +5,7 @@ use std::collections::BTreeSet;
 use std::ops::Range;
 
 use splitbrain_maelstrom::{FaultKind, NodeKind, Trace, TraceStep};
-use splitbrain_presentation::groups::components;
+use splitbrain_presentation::cluster::groups::components;
 use splitbrain_presentation::player::FaultOutcome;
 use splitbrain_sim::fault::Fault;
 use splitbrain_sim::protocol::NodeId;

@@ -4,8 +4,8 @@ use std::cell::RefCell;
 use std::collections::BTreeSet;
 
 use splitbrain_maelstrom::{NodeKind, Trace, TraceMessage};
+use splitbrain_presentation::cluster::roles::MessageClass;
 use splitbrain_presentation::player::{Glyph, Hue, MessageKind};
-use splitbrain_presentation::roles::MessageClass;
 
 use crate::player::text::{fields, printable};
 

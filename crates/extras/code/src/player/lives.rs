@@ -3,9 +3,9 @@
 use std::ops::Range;
 
 use splitbrain_maelstrom::{Json, NodeKind, Trace, TraceEffect, TraceStep, state_in};
-use splitbrain_presentation::lanes::At;
+use splitbrain_presentation::cluster::roles::{NodeRole, RoleSpan, RoleStyle, TermKind};
+use splitbrain_presentation::events::lanes::At;
 use splitbrain_presentation::player::Status;
-use splitbrain_presentation::roles::{NodeRole, RoleSpan, RoleStyle, TermKind};
 use splitbrain_sim::protocol::NodeId;
 use splitbrain_sim::time::Time;
 

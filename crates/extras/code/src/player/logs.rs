@@ -3,9 +3,9 @@
 use std::collections::BTreeMap;
 
 use splitbrain_maelstrom::{Json, RaftState, Trace, state_in};
-use splitbrain_presentation::logs::table::GAP;
-use splitbrain_presentation::logs::{LogEntry, Logs, Origin, ServerLog, folded};
 use splitbrain_presentation::player::Status;
+use splitbrain_presentation::topics::logs::table::GAP;
+use splitbrain_presentation::topics::logs::{LogEntry, Logs, Origin, ServerLog, folded};
 use splitbrain_sim::protocol::NodeId;
 
 use crate::player::lives::{Life, line};

@@ -4,11 +4,11 @@ use std::collections::BTreeMap;
 use std::ops::Range;
 
 use splitbrain_maelstrom::{Loss, Trace, TraceMessage, TraceStep};
-use splitbrain_presentation::picture::{CROWD, SentMessage};
+use splitbrain_presentation::cluster::picture::{CROWD, SentMessage};
+use splitbrain_presentation::cluster::roles::MessageClass;
 use splitbrain_presentation::player::{
     InFlightMessage, LossReason, MessageEnd, MessageView, Moment,
 };
-use splitbrain_presentation::roles::MessageClass;
 use splitbrain_sim::fault::MessageName;
 use splitbrain_sim::protocol::NodeId;
 use splitbrain_sim::time::Time;

@@ -17,13 +17,13 @@ use std::rc::Rc;
 
 use splitbrain_base::lang::Lang;
 use splitbrain_maelstrom::{NodeKind, Trace, Workload};
-use splitbrain_presentation::byzantine::Byzantine;
-use splitbrain_presentation::checks::Check;
-use splitbrain_presentation::logs::{LogMessage, Logs};
-use splitbrain_presentation::picture::SentMessage;
+use splitbrain_presentation::cluster::byzantine::Byzantine;
+use splitbrain_presentation::cluster::picture::SentMessage;
+use splitbrain_presentation::cluster::roles::{MessageClass, NodeRole, Quorum, RoleSpan, TermKind};
 use splitbrain_presentation::player::*;
-use splitbrain_presentation::roles::{MessageClass, NodeRole, Quorum, RoleSpan, TermKind};
 use splitbrain_presentation::run_views::LogRun;
+use splitbrain_presentation::topics::logs::{LogMessage, Logs};
+use splitbrain_presentation::verdict::checks::Check;
 use splitbrain_sim::fault::MessageName;
 use splitbrain_sim::protocol::NodeId;
 use splitbrain_sim::time::Time;

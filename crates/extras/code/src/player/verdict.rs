@@ -2,8 +2,8 @@
 
 use splitbrain_base::lang::{Lang, StaticText};
 use splitbrain_maelstrom::{Trace, Verdict as Outcome, ViolationKind};
-use splitbrain_presentation::checks::Check;
 use splitbrain_presentation::player::{Moment, PropertyText, PropertyView, Verdict, ViolationView};
+use splitbrain_presentation::verdict::checks::Check;
 use splitbrain_sim::protocol::Property;
 use splitbrain_sim::time::Time;
 

@@ -4,7 +4,7 @@
 use splitbrain_import::history::read::read;
 use splitbrain_import::history::view::levels::Level;
 use splitbrain_import::history::view::{Choices, ImportedHistory, Status};
-use splitbrain_presentation::lanes::isolation::SHOWN;
+use splitbrain_presentation::events::lanes::isolation::SHOWN;
 
 struct Case {
     /// As in Jepsen's log, without the colons of keywords.

@@ -2,7 +2,7 @@
 
 use splitbrain_import::history::read::read;
 use splitbrain_import::history::view::{Choices, ImportedHistory};
-use splitbrain_presentation::history::client_history;
+use splitbrain_presentation::clients::history::client_history;
 use splitbrain_scenario::scenario::{Scenario, TimedRequest};
 use splitbrain_scenario_testkit::runs::{finished, open};
 use splitbrain_sim::fault::{Fault, TimedFault};

@@ -4,7 +4,7 @@
 use std::rc::Rc;
 
 use splitbrain_catalog as catalog;
-use splitbrain_presentation::lanes::Clients;
+use splitbrain_presentation::events::lanes::Clients;
 use splitbrain_presentation::player::ClusterInfo;
 use splitbrain_scenario::registry::ProtocolInfo;
 use yew::prelude::*;

@@ -2,7 +2,7 @@
 
 use splitbrain_base::text;
 use splitbrain_draw::memo::memo;
-use splitbrain_presentation::lanes::Clients;
+use splitbrain_presentation::events::lanes::Clients;
 use splitbrain_presentation::player::{ClusterInfo, Player};
 use splitbrain_protocols::listing::RIVALS;
 use splitbrain_sim::fault::Fault;

@@ -2,7 +2,7 @@
 
 use splitbrain_base::lang::{Lang, StaticText};
 use splitbrain_base::{text, words};
-use splitbrain_presentation::side_row::price::Price;
+use splitbrain_presentation::comparison::side_row::price::Price;
 use splitbrain_scenario::comparison::ScriptMapping;
 
 words! {

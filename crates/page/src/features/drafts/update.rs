@@ -5,7 +5,7 @@ use std::rc::Rc;
 use splitbrain_base::lang::Lang;
 use splitbrain_base::text;
 use splitbrain_catalog as catalog;
-use splitbrain_presentation::scripted;
+use splitbrain_presentation::text::scripted;
 use splitbrain_render::story::subject::has_story_of_gallery;
 use splitbrain_scenario::file;
 use splitbrain_sim::time::Time;

@@ -2,8 +2,8 @@
 
 use splitbrain_base::lang::{Lang, StaticText};
 use splitbrain_catalog::scripts::SCRIPTS;
-use splitbrain_presentation::checks::Check;
 use splitbrain_presentation::player::{Moment, Verdict};
+use splitbrain_presentation::verdict::checks::Check;
 use yew::prelude::*;
 
 use crate::features::editor::strings as words;

@@ -4,7 +4,7 @@
 use std::rc::Rc;
 
 use splitbrain_catalog::scripts::SCRIPTS;
-use splitbrain_presentation::allowance::Allowance;
+use splitbrain_presentation::script::allowance::Allowance;
 use splitbrain_script::error::LineStarts;
 
 use crate::state::editor::{EditorMsg, PointedLine};

@@ -4,8 +4,9 @@
 
 use splitbrain_base::lang::Lang;
 use splitbrain_base::text;
-use splitbrain_presentation::cluster_info::ParamText;
-use splitbrain_presentation::hidden::Sign;
+use splitbrain_draw::memo::memo;
+use splitbrain_presentation::cluster::cluster_info::ParamText;
+use splitbrain_presentation::cluster::hidden::Sign;
 use splitbrain_render::story::cues::is_unmentioned;
 use splitbrain_render::words::{rule_sentence, rule_value};
 use yew::prelude::*;
@@ -17,7 +18,6 @@ use crate::state::model::Run;
 use crate::state::msg::Msg;
 use crate::state::script::Script;
 use crate::ui::context::{RenderContext, UiContext};
-use splitbrain_draw::memo::memo;
 
 struct Changed {
     /// The rule and its present value.

@@ -2,7 +2,7 @@
 
 use splitbrain_base::lang::{Lang, LocalizedText};
 use splitbrain_base::localized;
-use splitbrain_presentation::scripted;
+use splitbrain_presentation::text::scripted;
 use splitbrain_scenario::scenario::Scenario;
 use splitbrain_scenario::validate::{Place, Problem, ScenarioError};
 

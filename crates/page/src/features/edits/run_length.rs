@@ -4,8 +4,8 @@
 use std::rc::Rc;
 
 use splitbrain_catalog as catalog;
-use splitbrain_presentation::scripted::late_inputs;
-use splitbrain_presentation::settling::{MEMORY_EVENTS_MAX, settling};
+use splitbrain_presentation::text::scripted::late_inputs;
+use splitbrain_presentation::verdict::settling::{MEMORY_EVENTS_MAX, settling};
 use splitbrain_scenario::scenario::Scenario;
 use splitbrain_scenario::typed::has_late_inputs;
 use splitbrain_scenario::validate::TIME_MAX;

@@ -3,11 +3,12 @@
 
 use splitbrain_catalog as catalog;
 use splitbrain_catalog::lessons::LessonStep;
-use splitbrain_presentation::lanes::Clients;
+use splitbrain_presentation::events::lanes::Clients;
 use splitbrain_presentation::player::LocalizedText;
 use splitbrain_scenario::comparison::Variant;
 use splitbrain_scenario::sandboxes::listed;
 use splitbrain_scenario::scenario::{Scenario, Story};
+use splitbrain_scenario::validate::TIME_MAX;
 use splitbrain_scenario::validate::ValidScenario;
 use splitbrain_sim::fault::TimedFault;
 use splitbrain_sim::protocol::NodeId;
@@ -15,12 +16,11 @@ use splitbrain_sim::time::Time;
 use splitbrain_sim::world::network::Latency;
 use splitbrain_steps::renamed;
 
+use crate::features::edits::timers;
 use crate::features::edits::{earlier, refusal, run_length};
+use crate::features::faults::numbering::{keeping_names, keeping_twins};
 use crate::features::faults::offer::keeping_first_offer;
 use crate::features::faults::timing::{SeekTarget, shown_after};
-
-use crate::features::edits::timers;
-use crate::features::faults::numbering::{keeping_names, keeping_twins};
 use crate::features::gallery::demo;
 use crate::features::notices::problems;
 use crate::features::notices::update::refuse_edit;
@@ -35,7 +35,6 @@ use crate::state::options::Layer;
 use crate::state::playback::{Endless, PlaybackMsg, RunLength, ahead_of};
 use crate::state::selection::{Selection, Tool};
 use crate::state::story::Restart;
-use splitbrain_scenario::validate::TIME_MAX;
 
 const UNDO_MAX: usize = 200;
 

@@ -1,6 +1,6 @@
 //! A crash before sending, as the page makes and lists it.
 
-use splitbrain_presentation::narration::unsent::{crash_of_drop, kind_name, sent_at};
+use splitbrain_presentation::notes::unsent::{crash_of_drop, kind_name, sent_at};
 use splitbrain_presentation::player::{MessageView, Moment};
 use splitbrain_sim::protocol::NodeId;
 

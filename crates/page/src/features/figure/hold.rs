@@ -1,6 +1,6 @@
 //! How long a figure that plays by itself waits at a note.
 
-use splitbrain_presentation::narration::reading;
+use splitbrain_presentation::notes::reading;
 use splitbrain_render::animation::START_SECONDS;
 use splitbrain_render::story::figure_notes::{self, Reading, reading_at};
 use splitbrain_sim::time::Time;

@@ -6,10 +6,10 @@ use splitbrain_draw::grid::curve::{self, CurveProps, Plot};
 use splitbrain_draw::grid::{self, Aim, GridProps, labels};
 use splitbrain_draw::memo::memo;
 use splitbrain_draw::svg::hue_class;
-use splitbrain_presentation::grid::GridView;
-use splitbrain_presentation::grid::rumor::Direction;
+use splitbrain_presentation::cluster::grid::GridView;
+use splitbrain_presentation::cluster::grid::rumor::Direction;
 use splitbrain_presentation::player::{ClusterInfo, Picture, Status};
-use splitbrain_presentation::writer_names::with_names;
+use splitbrain_presentation::text::writer_names::with_names;
 use splitbrain_sim::protocol::NodeId;
 use yew::prelude::*;
 

@@ -1,7 +1,7 @@
 //! The toggle buttons that show what the diagram hides.
 
 use splitbrain_base::lang::StaticText;
-use splitbrain_presentation::diagram::hideable::Hideable;
+use splitbrain_presentation::events::diagram::hideable::Hideable;
 use splitbrain_timeline::axis::Axis;
 use yew::prelude::*;
 

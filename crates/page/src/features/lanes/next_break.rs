@@ -1,6 +1,6 @@
 //! Finds the next violation of a consistency guarantee.
 
-use splitbrain_presentation::lanes::verdict::{JudgedLanes, Promise, Status};
+use splitbrain_presentation::events::lanes::verdict::{JudgedLanes, Promise, Status};
 
 use crate::state::model::Run;
 

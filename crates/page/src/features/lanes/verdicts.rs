@@ -3,9 +3,9 @@
 
 use splitbrain_base::lang::{Lang, LocalizedText};
 use splitbrain_judge::operation::Action;
-use splitbrain_presentation::lanes::explanation::OperationText;
-use splitbrain_presentation::lanes::verdict::{JudgedLanes, Promise, Status, promise_text};
-use splitbrain_presentation::lanes::{ClientOperation, rounded, value_word};
+use splitbrain_presentation::events::lanes::explanation::OperationText;
+use splitbrain_presentation::events::lanes::verdict::{JudgedLanes, Promise, Status, promise_text};
+use splitbrain_presentation::events::lanes::{ClientOperation, rounded, value_word};
 use yew::prelude::*;
 
 use crate::features::comparison::side_rows;

@@ -6,10 +6,10 @@ use std::rc::Rc;
 
 use splitbrain_draw::memo::memo_with_hooks;
 use splitbrain_layout::lane_bars::text_of;
-use splitbrain_presentation::lanes::{OperationEnd, rounded};
-use splitbrain_presentation::logs::attempts::{Attempt, Attempts, ClientMessages, Told};
-use splitbrain_presentation::logs::commit_word::commit_word;
+use splitbrain_presentation::events::lanes::{OperationEnd, rounded};
 use splitbrain_presentation::player::{Moment, Player};
+use splitbrain_presentation::topics::logs::attempts::{Attempt, Attempts, ClientMessages, Told};
+use splitbrain_presentation::topics::logs::commit_word::commit_word;
 use splitbrain_sim::protocol::NodeId;
 use yew::functional::Hook;
 use yew::prelude::*;

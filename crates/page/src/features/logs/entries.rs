@@ -1,9 +1,9 @@
 //! Explaining and corrupting an entry of a server's log.
 
 use splitbrain_draw::cluster::cells::CellClick;
-use splitbrain_presentation::logs::Logs;
-use splitbrain_presentation::logs::explanation::CellId;
 use splitbrain_presentation::player::ClusterInfo;
+use splitbrain_presentation::topics::logs::Logs;
+use splitbrain_presentation::topics::logs::explanation::CellId;
 use splitbrain_sim::fault::Fault;
 use yew::prelude::*;
 

@@ -2,7 +2,7 @@
 
 use splitbrain_base::lang::Lang;
 use splitbrain_base::{text, words};
-use splitbrain_presentation::lanes::{OperationEnd, rounded};
+use splitbrain_presentation::events::lanes::{OperationEnd, rounded};
 use splitbrain_sim::time::Time;
 
 words! {

@@ -1,8 +1,8 @@
 //! The three states of a property as icon and word, and a run's verdict in brief.
 
 use splitbrain_base::lang::StaticText;
-use splitbrain_presentation::checks::Check;
 use splitbrain_presentation::player::Verdict;
+use splitbrain_presentation::verdict::checks::Check;
 use splitbrain_sim::protocol::PropertyKind;
 use yew::prelude::*;
 

@@ -3,8 +3,8 @@
 
 use std::rc::Rc;
 
-use splitbrain_presentation::costs::{Costs, Path, WorkCosts, Writes};
 use splitbrain_presentation::player::ClusterInfo;
+use splitbrain_presentation::topics::costs::{Costs, Path, WorkCosts, Writes};
 use splitbrain_sim::time::Time;
 use yew::prelude::*;
 

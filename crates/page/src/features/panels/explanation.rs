@@ -2,7 +2,7 @@
 
 use splitbrain_catalog as catalog;
 use splitbrain_draw::memo::{memo, memo_with_hooks};
-use splitbrain_presentation::caveats::beyond_tolerance;
+use splitbrain_presentation::verdict::caveats::beyond_tolerance;
 use yew::functional::Hook;
 use yew::prelude::*;
 

@@ -6,10 +6,10 @@ use splitbrain_base::lang::{StaticText, name_and_meaning};
 use splitbrain_base::text;
 use splitbrain_draw::memo::memo_with_hooks;
 use splitbrain_experiment::numbers::capitalized;
-use splitbrain_presentation::checks::{BYZANTINE_NODE, Check};
 use splitbrain_presentation::player::{
     ClusterInfo, EventView, PropertyView, Verdict, ViolationView,
 };
+use splitbrain_presentation::verdict::checks::{BYZANTINE_NODE, Check};
 use splitbrain_scenario::scenario::Scenario;
 use splitbrain_sim::protocol::PropertyKind;
 use yew::functional::Hook;

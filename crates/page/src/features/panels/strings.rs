@@ -2,8 +2,8 @@
 
 use splitbrain_base::lang::{Lang, StaticText};
 use splitbrain_base::{text, words};
-use splitbrain_presentation::checks::Check;
-use splitbrain_presentation::costs::Writes;
+use splitbrain_presentation::topics::costs::Writes;
+use splitbrain_presentation::verdict::checks::Check;
 
 words! {
     BRAND: "Splitbrain", "Splitbrain";

@@ -4,7 +4,7 @@ use std::rc::Rc;
 
 use splitbrain_draw::glide::{Animate, Glide, KEYFRAME_MS, Keyframe};
 use splitbrain_draw::svg::has_many_nodes;
-use splitbrain_presentation::lanes::Clients;
+use splitbrain_presentation::events::lanes::Clients;
 use splitbrain_presentation::player::Moment;
 use splitbrain_sim::time::Time;
 

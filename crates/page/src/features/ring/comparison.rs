@@ -1,7 +1,7 @@
 //! A comparison of all placement algorithms under the latest change of membership.
 
 use splitbrain_draw::ring_labels;
-use splitbrain_presentation::ring_data::{ComparisonRow, Measured, RingPicture};
+use splitbrain_presentation::topics::ring_data::{ComparisonRow, Measured, RingPicture};
 use yew::prelude::*;
 
 use crate::features::ring::strings as words;

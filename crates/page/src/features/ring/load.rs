@@ -7,7 +7,7 @@ use splitbrain_draw::memo::memo;
 use splitbrain_draw::ring_labels::{self, name};
 use splitbrain_draw::svg::owner_class;
 use splitbrain_presentation::player::ClusterInfo;
-use splitbrain_presentation::ring_data::{KeyPath, MemberLook, RingPicture};
+use splitbrain_presentation::topics::ring_data::{KeyPath, MemberLook, RingPicture};
 use splitbrain_sim::protocol::NodeId;
 use splitbrain_sim::sort::sort_by_number;
 use yew::prelude::*;

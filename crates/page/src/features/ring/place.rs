@@ -3,7 +3,7 @@
 use splitbrain_base::lang::StaticText;
 use splitbrain_draw::memo::memo;
 use splitbrain_presentation::player::ClusterInfo;
-use splitbrain_presentation::ring_data::RingPicture;
+use splitbrain_presentation::topics::ring_data::RingPicture;
 use splitbrain_sim::protocol::NodeId;
 use yew::prelude::*;
 

@@ -6,7 +6,7 @@ use std::rc::Rc;
 use splitbrain_base::lang::StaticText;
 use splitbrain_draw::ring_labels::name;
 use splitbrain_presentation::player::{ClusterInfo, Picture, Status};
-use splitbrain_presentation::ring_data::RingPicture;
+use splitbrain_presentation::topics::ring_data::RingPicture;
 use splitbrain_sim::protocol::NodeId;
 use splitbrain_sim::request_text::RequestText;
 use yew::prelude::*;

@@ -4,7 +4,7 @@
 use std::rc::Rc;
 
 use splitbrain_presentation::player::Moment;
-use splitbrain_presentation::ring_data::RingPicture;
+use splitbrain_presentation::topics::ring_data::RingPicture;
 use splitbrain_scenario::scenario::{Scenario, TimedRequest};
 use splitbrain_sim::protocol::NodeId;
 use splitbrain_sim::request_text::RequestText;

@@ -1,7 +1,7 @@
 //! The tool that makes a twin: one click picks the node, and further clicks move other nodes to or
 //! from the twin's side. Play waits until the side is complete.
 
-use splitbrain_presentation::byzantine::Twin;
+use splitbrain_presentation::cluster::byzantine::Twin;
 use splitbrain_sim::protocol::NodeId;
 
 use crate::features::faults;

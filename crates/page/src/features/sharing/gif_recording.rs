@@ -2,7 +2,7 @@
 //! responsive.
 
 use splitbrain_draw::figure::{Drawings, FigureKind};
-use splitbrain_presentation::diagram::hideable::Hideable;
+use splitbrain_presentation::events::diagram::hideable::Hideable;
 use splitbrain_render::display::DisplayOptions;
 use splitbrain_render::options::Options;
 

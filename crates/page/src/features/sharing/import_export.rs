@@ -4,7 +4,7 @@ use splitbrain_base::chunk::Chunk;
 use splitbrain_catalog::{self as catalog, Decoding};
 use splitbrain_draw::figure::{Drawings, FigureKind};
 use splitbrain_presentation::comparison;
-use splitbrain_presentation::diagram::hideable::Hideable;
+use splitbrain_presentation::events::diagram::hideable::Hideable;
 use splitbrain_presentation::export::Format;
 use splitbrain_presentation::player::LocalizedText;
 use splitbrain_render::display::DisplayOptions;

@@ -1,7 +1,7 @@
 //! The band under the picture with the note that is being read.
 
 use splitbrain_draw::svg::px;
-use splitbrain_presentation::hidden::Sign;
+use splitbrain_presentation::cluster::hidden::Sign;
 use splitbrain_sim::time::Time;
 use yew::prelude::*;
 

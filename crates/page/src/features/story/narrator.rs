@@ -4,14 +4,14 @@ use std::rc::Rc;
 
 use splitbrain_base::lang::Lang;
 use splitbrain_catalog as catalog;
-use splitbrain_presentation::hidden::Sign;
+use splitbrain_presentation::cluster::hidden::Sign;
 use splitbrain_presentation::narration::Narration;
 use splitbrain_presentation::narration::highlights::Highlights;
 use splitbrain_presentation::narration::highlights::latest_input::latest_input_note;
-use splitbrain_presentation::narration::reading::{Named, named_nodes};
-use splitbrain_presentation::narration::told::{Cast, NamedKind, told_messages};
+use splitbrain_presentation::notes::reading::{Named, named_nodes};
+use splitbrain_presentation::notes::told::{Cast, NamedKind, told_messages};
 use splitbrain_presentation::player::{LocalizedText, MessageView, Moment};
-use splitbrain_presentation::writer_names::with_ids;
+use splitbrain_presentation::text::writer_names::with_ids;
 use splitbrain_render::story::cues::{
     is_told_by_timeline, predictions_in, scenes_on_side, side_of,
 };

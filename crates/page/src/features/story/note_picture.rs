@@ -2,8 +2,8 @@
 
 use std::rc::Rc;
 
-use splitbrain_presentation::narration::scene::{Scene, emphasized};
-use splitbrain_presentation::narration::told::keep_delivered;
+use splitbrain_presentation::notes::scene::{Scene, emphasized};
+use splitbrain_presentation::notes::told::keep_delivered;
 use splitbrain_presentation::player::Picture;
 
 use crate::state::model::{Model, Run};

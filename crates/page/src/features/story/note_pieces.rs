@@ -2,7 +2,7 @@
 
 use std::ops::Range;
 
-use splitbrain_presentation::narration::reading::{Named, Span};
+use splitbrain_presentation::notes::reading::{Named, Span};
 use splitbrain_search::glossary::Mention;
 
 #[derive(Debug, PartialEq)]

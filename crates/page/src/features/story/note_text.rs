@@ -3,13 +3,13 @@
 use std::ops::Range;
 
 use splitbrain_draw::svg::hue_class;
-use splitbrain_presentation::hidden::shown_style;
-use splitbrain_presentation::narration::reading::{Named, Span, lead_length};
+use splitbrain_presentation::cluster::hidden::shown_style;
+use splitbrain_presentation::cluster::roles::RoleStyle;
 use splitbrain_presentation::notes::Note;
+use splitbrain_presentation::notes::reading::{Named, Span, lead_length};
 use splitbrain_presentation::player::{Hue, Status};
-use splitbrain_presentation::roles::RoleStyle;
 use splitbrain_presentation::shown::Tint;
-use splitbrain_presentation::writer_names::named_spans;
+use splitbrain_presentation::text::writer_names::named_spans;
 use splitbrain_search::glossary::Mention;
 use splitbrain_sim::protocol::NodeId;
 use yew::prelude::*;

@@ -2,8 +2,8 @@
 
 use splitbrain_catalog as catalog;
 use splitbrain_presentation::narration::highlights::NOTE_MS_MIN;
-use splitbrain_presentation::narration::reading;
 use splitbrain_presentation::narration::stops::leads_scene;
+use splitbrain_presentation::notes::reading;
 use splitbrain_presentation::player::Moment;
 use splitbrain_render::story::figure_notes::STOP_SECONDS_MIN;
 use splitbrain_scenario::challenge::{ChallengeStatus, judge};

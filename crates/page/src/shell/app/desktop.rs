@@ -2,7 +2,7 @@
 //! height at the right. A script, trace or test gets a column before them. A trace has no stage,
 //! so its pane lies above its events.
 
-use splitbrain_presentation::hidden::Sign;
+use splitbrain_presentation::cluster::hidden::Sign;
 use yew::prelude::*;
 
 use crate::features::panels::header::title;

@@ -1,7 +1,7 @@
 //! The Details panel, with one tab shown at a time.
 
 use splitbrain_base::lang::StaticText;
-use splitbrain_presentation::checks::Check;
+use splitbrain_presentation::verdict::checks::Check;
 use yew::prelude::*;
 
 use crate::features::comparison::sides;

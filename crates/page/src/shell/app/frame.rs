@@ -1,6 +1,6 @@
 //! The layout of the page: wide, medium, narrow, or embedded in another page.
 
-use splitbrain_presentation::hidden::Sign;
+use splitbrain_presentation::cluster::hidden::Sign;
 use yew::prelude::*;
 
 use crate::features::notices::banner::{FailedDownloadProps, failed_download};

@@ -2,7 +2,7 @@
 
 use splitbrain_catalog as catalog;
 use splitbrain_draw::memo::memo;
-use splitbrain_presentation::hidden::Sign;
+use splitbrain_presentation::cluster::hidden::Sign;
 use yew::prelude::*;
 
 use crate::features::edits::param_field::Settings;

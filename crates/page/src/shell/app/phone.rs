@@ -2,7 +2,7 @@
 //! A phone has its tools on a sheet of their own.
 
 use splitbrain_base::lang::StaticText;
-use splitbrain_presentation::hidden::Sign;
+use splitbrain_presentation::cluster::hidden::Sign;
 use yew::prelude::*;
 
 use crate::features::comparison::sides;

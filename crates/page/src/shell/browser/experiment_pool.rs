@@ -5,7 +5,7 @@ use std::cell::RefCell;
 use std::rc::{Rc, Weak};
 
 use splitbrain_experiment::table::Batch;
-use splitbrain_presentation::worker_message::{decode, encode};
+use splitbrain_presentation::export::worker_message::{decode, encode};
 use web_sys::Worker;
 
 use crate::shell::browser::experiment_worker;

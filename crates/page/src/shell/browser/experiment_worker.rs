@@ -6,7 +6,7 @@ use std::rc::Rc;
 
 use splitbrain_catalog::{self as catalog, ExperimentDecoding};
 use splitbrain_experiment::valid::ValidExperiment;
-use splitbrain_presentation::worker_message::{decode, encode};
+use splitbrain_presentation::export::worker_message::{decode, encode};
 use wasm_bindgen::JsCast;
 use wasm_bindgen::closure::Closure;
 use web_sys::{DedicatedWorkerGlobalScope, MessageEvent};

@@ -2,7 +2,7 @@
 
 use splitbrain_catalog as catalog;
 use splitbrain_presentation::narration::ending::Ending;
-use splitbrain_presentation::settling::EndState;
+use splitbrain_presentation::verdict::settling::EndState;
 use splitbrain_render::open::{Opened, open_link};
 use splitbrain_render::story::explanation::EXPLAIN;
 use splitbrain_sim::fault::{Fault, TimedFault};

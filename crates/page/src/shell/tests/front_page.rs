@@ -1,6 +1,6 @@
 //! The run on the front page, and the addresses that the page links to.
 
-use splitbrain_presentation::roles::RoleStyle;
+use splitbrain_presentation::cluster::roles::RoleStyle;
 use splitbrain_render::story::explanation::EXPLAIN;
 
 use super::headless::Page;

@@ -6,7 +6,7 @@ use splitbrain_base::lang::StaticText;
 use splitbrain_code::words as test_words;
 use splitbrain_draw::memo::memo;
 use splitbrain_maelstrom::{Evidence, Verdict, Violation};
-use splitbrain_presentation::checks::Check;
+use splitbrain_presentation::verdict::checks::Check;
 use splitbrain_sim::time::Time;
 use yew::prelude::*;
 

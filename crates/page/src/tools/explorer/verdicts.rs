@@ -3,10 +3,10 @@
 
 use splitbrain_base::lang::{StaticText, name_and_meaning};
 use splitbrain_draw::memo::memo;
-use splitbrain_presentation::checks::Check;
 use splitbrain_presentation::model_check::counterexample::Counterexample;
 use splitbrain_presentation::model_check::details::Caution;
 use splitbrain_presentation::model_check::report::{Expectation, PropertyResult, Verdict};
+use splitbrain_presentation::verdict::checks::Check;
 use yew::prelude::*;
 
 use crate::features::editor::mistakes::line_link;

@@ -2,8 +2,8 @@
 
 use std::rc::Rc;
 
-use splitbrain_presentation::grid::network::Network;
-use splitbrain_presentation::grid::rumor::{Focus, Spread, default_focus};
+use splitbrain_presentation::cluster::grid::network::Network;
+use splitbrain_presentation::cluster::grid::rumor::{Focus, Spread, default_focus};
 use splitbrain_presentation::player::Picture;
 use splitbrain_sim::protocol::NodeId;
 

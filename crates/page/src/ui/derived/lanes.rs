@@ -2,12 +2,12 @@
 
 use std::rc::Rc;
 
-use splitbrain_presentation::lanes::Clients;
-use splitbrain_presentation::lanes::verdict::{JudgedLanes, Promise, Status};
-use splitbrain_presentation::notation::ShortHolding;
+use splitbrain_presentation::comparison::side_row::SideRow;
+use splitbrain_presentation::comparison::side_row::price::{Prices, in_peace};
+use splitbrain_presentation::events::lanes::Clients;
+use splitbrain_presentation::events::lanes::verdict::{JudgedLanes, Promise, Status};
 use splitbrain_presentation::script::marks::Marks;
-use splitbrain_presentation::side_row::SideRow;
-use splitbrain_presentation::side_row::price::{Prices, in_peace};
+use splitbrain_presentation::text::notation::ShortHolding;
 use splitbrain_render::rows;
 use splitbrain_scenario::scenario::Scenario;
 use splitbrain_sim::protocol::NodeId;

@@ -3,8 +3,8 @@
 use std::rc::Rc;
 
 use splitbrain_base::lang::Lang;
-use splitbrain_presentation::allowance::Allowance;
 use splitbrain_presentation::player::{EventView, Player};
+use splitbrain_presentation::script::allowance::Allowance;
 
 use crate::state::model::Run;
 use crate::ui::derived::{DerivedState, LOG_ROWS, LogPage, RunKey};

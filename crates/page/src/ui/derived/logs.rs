@@ -5,7 +5,7 @@ use std::rc::Rc;
 use splitbrain_base::lang::Lang;
 use splitbrain_draw::cluster::cells::Cells;
 use splitbrain_draw::logs::{LogCells, LogChoice};
-use splitbrain_presentation::logs::table::{CommitsAtCrashes, LogTable};
+use splitbrain_presentation::topics::logs::table::{CommitsAtCrashes, LogTable};
 
 use crate::state::model::{Model, Run};
 

@@ -17,13 +17,13 @@ use std::rc::Rc;
 use splitbrain_base::lang::Lang;
 use splitbrain_draw::cluster::content::Content;
 use splitbrain_draw::spacetime::FaultMark;
-use splitbrain_presentation::checks::Check;
-use splitbrain_presentation::costs::Costs;
-use splitbrain_presentation::diagram::overview::Overview;
-use splitbrain_presentation::narration::dead_end::DeadEnd;
+use splitbrain_presentation::events::diagram::overview::Overview;
+use splitbrain_presentation::notes::dead_end::DeadEnd;
 use splitbrain_presentation::player::{
     Cone, EventView, Moment, NodeView, Picture, PropertyView, ViolationView,
 };
+use splitbrain_presentation::topics::costs::Costs;
+use splitbrain_presentation::verdict::checks::Check;
 use splitbrain_sim::protocol::{NodeId, PropertyKind};
 use splitbrain_sim::time::Time;
 

@@ -4,9 +4,9 @@ use std::rc::Rc;
 
 use splitbrain_base::lang::Lang;
 use splitbrain_draw::spacetime::FaultMark;
-use splitbrain_presentation::diagram::hideable::{Hideable, HideableSet};
-use splitbrain_presentation::diagram::overview::Overview;
-use splitbrain_presentation::narration::dead_end::DeadEnd;
+use splitbrain_presentation::events::diagram::hideable::{Hideable, HideableSet};
+use splitbrain_presentation::events::diagram::overview::Overview;
+use splitbrain_presentation::notes::dead_end::DeadEnd;
 use splitbrain_presentation::player::{FaultOutcome, Moment};
 use splitbrain_scenario::fault_table::FaultParts;
 use splitbrain_sim::fault::TimedFault;

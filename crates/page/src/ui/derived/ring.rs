@@ -11,7 +11,7 @@ use splitbrain_draw::ring::source::Source;
 use splitbrain_draw::ring::view::named_key;
 use splitbrain_draw::ring_shares::{Beliefs, has_faults};
 use splitbrain_presentation::player::Player;
-use splitbrain_presentation::ring_data::{Comparing, ComparisonRow, KeyPath, RingPicture};
+use splitbrain_presentation::topics::ring_data::{Comparing, ComparisonRow, KeyPath, RingPicture};
 use splitbrain_sim::protocol::NodeId;
 
 use crate::state::model::{Dialog, Model, Run};

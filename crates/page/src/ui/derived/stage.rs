@@ -3,7 +3,7 @@
 use std::rc::Rc;
 
 use splitbrain_draw::cluster::content::Content;
-use splitbrain_presentation::hidden::Hidden;
+use splitbrain_presentation::cluster::hidden::Hidden;
 
 use crate::state::model::{Model, Place, Run};
 use crate::ui::derived::{DerivedState, RunKey};

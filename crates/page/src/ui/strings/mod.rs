@@ -3,9 +3,8 @@
 pub(crate) mod codes;
 pub mod sentences;
 
-pub(crate) use splitbrain_presentation::fault_words as faults;
-
 use splitbrain_base::words;
+pub(crate) use splitbrain_presentation::text::fault_words as faults;
 
 words! {
     GALLERY: "Stories", "讲解";

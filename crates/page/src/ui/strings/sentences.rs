@@ -2,9 +2,9 @@
 
 use splitbrain_base::lang::Lang;
 use splitbrain_base::text;
-use splitbrain_presentation::costs::BlockView;
 use splitbrain_presentation::player::{ClusterInfo, EventView, ViolationView};
 use splitbrain_presentation::script::requests::FormsByNode;
+use splitbrain_presentation::topics::costs::BlockView;
 use splitbrain_scenario::scenario::TimedRequest;
 use splitbrain_sim::protocol::{NodeId, PropertyKind};
 use splitbrain_sim::time::Time;

@@ -8,9 +8,9 @@ use splitbrain_sim::time::Time;
 
 use super::Sentence;
 use crate::naming::Naming;
-use crate::narration::words::sentence;
 use crate::protocol_view::ProtocolView;
 use crate::script::view::GoalState;
+use crate::text::words::sentence;
 
 /// The most cut links that are named.
 const CUTS_MAX: usize = 12;

@@ -27,13 +27,13 @@ pub struct Counterexample {
 }
 
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
-pub struct Sentence(#[serde(with = "crate::worker_message::TextDef")] pub LocalizedText);
+pub struct Sentence(#[serde(with = "crate::export::worker_message::TextDef")] pub LocalizedText);
 
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 pub struct CounterexampleStep {
     /// `None` for a remark between steps.
     pub at_us: Option<u64>,
-    #[serde(with = "crate::worker_message::TextDef")]
+    #[serde(with = "crate::export::worker_message::TextDef")]
     pub text: LocalizedText,
     pub changes: Vec<Change>,
 }

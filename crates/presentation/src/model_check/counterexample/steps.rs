@@ -10,11 +10,11 @@ use splitbrain_sim::recording::run::Run;
 use splitbrain_sim::time::Time;
 
 use super::{Change, CounterexampleStep};
-use crate::byzantine::Byzantine;
-use crate::event_text;
-use crate::groups::{cut_off, groups_of};
+use crate::cluster::byzantine::Byzantine;
+use crate::cluster::groups::{cut_off, groups_of};
 use crate::naming::Naming;
 use crate::protocol_view::ProtocolView;
+use crate::text::event_text;
 
 /// A long counterexample keeps only this many steps at its start, and `LAST_STEPS` at its end.
 const FIRST_STEPS: usize = 100;

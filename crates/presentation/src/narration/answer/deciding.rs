@@ -5,14 +5,14 @@ use std::ops::RangeInclusive;
 use splitbrain_base::lang::LocalizedText;
 use splitbrain_sim::protocol::NodeId;
 
-use crate::ledger::Request;
+use crate::clients::ledger::Request;
 use crate::narration::counts::{Standing, Tally};
 use crate::narration::highlights::counts::tallies;
 use crate::narration::highlights::refusals::refusal_of;
 use crate::narration::highlights::{Highlight, Highlights};
 use crate::narration::requests::client_requests;
-use crate::narration::words::{at_time, joined, paragraph, sentence};
 use crate::player::Player;
+use crate::text::words::{at_time, joined, paragraph, sentence};
 
 /// The part of a run in which the reasons for an outcome lie.
 struct Scope {

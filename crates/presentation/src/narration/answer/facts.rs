@@ -5,8 +5,8 @@ use splitbrain_base::localized;
 use splitbrain_sim::protocol::NodeId;
 use splitbrain_sim::sort::sort_by_number;
 
-use crate::lanes::{At, Clients};
-use crate::ledger::Request;
+use crate::clients::ledger::Request;
+use crate::events::lanes::{At, Clients};
 use crate::narration::answer::deciding::follows_answer;
 use crate::narration::answer::fate::{self, RequestFate, fate};
 use crate::narration::answer::steps::is_workload;
@@ -17,11 +17,11 @@ use crate::narration::highlights::counts::tallies;
 use crate::narration::highlights::{Highlight, Highlights, Rank, Topic};
 use crate::narration::noticed::{evidence, noticed_violation, violated_invariants};
 use crate::narration::requests::client_requests;
-use crate::narration::words::{name, names, violated};
 use crate::player::{EventCategory, Player};
 use crate::refusal::Weight;
 use crate::remark::RemarkKind;
-use crate::ring_report::Subject;
+use crate::text::words::{name, names, violated};
+use crate::topics::ring_report::Subject;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub(super) enum Kind {

@@ -6,14 +6,14 @@ use splitbrain_judge::operation::Action;
 use splitbrain_judge::session::Access;
 use splitbrain_sim::protocol::NodeId;
 
-use crate::lanes::At;
-use crate::ledger::{Fate, Request};
-use crate::logs::Origin;
-use crate::logs::attempts::appended_at;
-use crate::logs::commit_word::commit_word;
+use crate::clients::ledger::{Fate, Request};
+use crate::events::lanes::At;
 use crate::narration::requests::request_name;
-use crate::narration::words::name;
 use crate::player::{MessageEnd, Moment, Player};
+use crate::text::words::name;
+use crate::topics::logs::Origin;
+use crate::topics::logs::attempts::appended_at;
+use crate::topics::logs::commit_word::commit_word;
 
 /// The most messages after a request's first among which its attempts are looked for.
 const MESSAGES_MAX: usize = 2_000;

@@ -5,8 +5,8 @@ use splitbrain_base::localized;
 use splitbrain_judge::operation::Action;
 use splitbrain_sim::sort::sort_by_number;
 
-use crate::lanes::Clients;
-use crate::ledger::Request;
+use crate::clients::ledger::Request;
+use crate::events::lanes::Clients;
 use crate::narration::answer::facts::{Fact, Kind, answer_to};
 use crate::narration::answer::fate::{self, RequestFate, fate};
 use crate::narration::answer::reason::Reason;
@@ -19,10 +19,10 @@ use crate::narration::answer::takeovers::{
 use crate::narration::ending_text::in_words;
 use crate::narration::news::is_late;
 use crate::narration::outcome::Outcome;
-use crate::narration::reading::with_roles;
 use crate::narration::requests::client_requests;
-use crate::narration::words::{as_clause, joined, name, paragraph, sentence, violated};
+use crate::notes::reading::with_roles;
 use crate::player::{Moment, Player};
+use crate::text::words::{as_clause, joined, name, paragraph, sentence, violated};
 
 /// What stands before the rows of an answer, in whole sentences.
 #[derive(Clone, Debug, Default, PartialEq)]

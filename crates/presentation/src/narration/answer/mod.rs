@@ -49,10 +49,10 @@ use crate::narration::highlights::Highlights;
 use crate::narration::last_note::{EndingContext, outcome_with_note};
 use crate::narration::noticed::noticed_violation;
 use crate::narration::outcome::Outcome;
-use crate::narration::words::joined;
 use crate::notes::Note;
 use crate::player::{Moment, Player};
-use crate::settling::Settling;
+use crate::text::words::joined;
+use crate::verdict::settling::Settling;
 
 /// The answer of a run.
 #[derive(Clone, Debug, PartialEq)]

@@ -4,8 +4,8 @@ use splitbrain_base::lang::LocalizedText;
 use splitbrain_base::localized;
 
 use crate::narration::answer::triggers::{start_of_step, trigger};
-use crate::narration::words::name;
 use crate::player::{EventCategory, Player};
+use crate::text::words::name;
 
 /// Returns the sentence that says what led to `event`, in which a value has changed. If the event
 /// ends a forced write, that is the input which began the write.

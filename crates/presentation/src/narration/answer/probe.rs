@@ -5,9 +5,9 @@ use splitbrain_base::localized;
 use splitbrain_sim::protocol::NodeId;
 use splitbrain_sim::request_text::RequestText;
 
-use crate::narration::words::name;
 use crate::player::Player;
 use crate::request_form;
+use crate::text::words::name;
 
 /// A request at the end of the run that succeeds only without the faults.
 #[derive(Clone, Debug, PartialEq, Eq)]

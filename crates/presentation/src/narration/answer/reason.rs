@@ -7,14 +7,14 @@
 use splitbrain_base::lang::LocalizedText;
 use splitbrain_base::localized;
 
-use crate::lanes::{At, Clients};
+use crate::events::lanes::{At, Clients};
 use crate::narration::answer::facts::{Fact, Kind};
 use crate::narration::answer::reruns::KeyStep;
 use crate::narration::answer::steps::{Step, StepKind};
 use crate::narration::answer::triggers::{chain_to, start_of_step};
 use crate::narration::requests::client_requests;
-use crate::narration::words::{as_clause, name, spaced};
 use crate::player::{EventCategory, Player};
+use crate::text::words::{as_clause, name, spaced};
 
 /// The most faults that the reason for a violation names. The rows mark all of them.
 const FAULTS_MAX: usize = 3;

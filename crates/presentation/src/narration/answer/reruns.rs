@@ -8,9 +8,9 @@ use crate::narration::consequence::Consequence;
 use crate::narration::highlights::{Highlight, Topic};
 use crate::narration::node_action::if_kept;
 use crate::narration::outcome::Outcome;
-use crate::narration::words::{at_time, property_name, sentence, spaced};
 use crate::narration::{ReasonStep, ViolationStory};
 use crate::player::{FaultOutcome, ParamText, Player, ViolationView};
+use crate::text::words::{at_time, property_name, sentence, spaced};
 
 /// The refusal that has decided a run.
 #[derive(Clone, Debug, PartialEq)]

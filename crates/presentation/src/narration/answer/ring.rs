@@ -4,8 +4,8 @@ use splitbrain_base::lang::LocalizedText;
 use splitbrain_base::localized;
 
 use crate::narration::answer::facts::Fact;
-use crate::narration::words::{as_clause, sentence};
-use crate::ring_report::Subject;
+use crate::text::words::{as_clause, sentence};
+use crate::topics::ring_report::Subject;
 
 /// The sentence on the latest move of keys, without its full stop.
 pub(super) fn last_move(facts: &[Fact]) -> Option<LocalizedText> {

@@ -7,8 +7,9 @@ use splitbrain_base::lang::LocalizedText;
 use splitbrain_base::localized;
 use splitbrain_sim::protocol::NodeId;
 
-use crate::identity::fingerprint;
-use crate::lanes::Clients;
+use crate::cluster::roles::RoleStyle;
+use crate::comparison::identity::fingerprint;
+use crate::events::lanes::Clients;
 use crate::narration::answer::facts::{Fact, Kind};
 use crate::narration::answer::reason::Reason;
 use crate::narration::answer::steps::{Step, StepKind, is_workload};
@@ -16,9 +17,8 @@ use crate::narration::answer::triggers::trigger;
 use crate::narration::outcome::Outcome;
 use crate::narration::repetition::without_counters;
 use crate::narration::requests::client_requests;
-use crate::narration::words::{joined, names, sentence};
 use crate::player::{Moment, Player};
-use crate::roles::RoleStyle;
+use crate::text::words::{joined, names, sentence};
 
 /// Steps this close together are simultaneous, and share a row if nothing happens between them.
 const SIMULTANEOUS_US: u64 = 1_000;

@@ -10,14 +10,14 @@ use splitbrain_sim::protocol::NodeId;
 use splitbrain_sim::sort::sort_by_number;
 use splitbrain_sim::time::Time;
 
-use crate::lanes::Clients;
-use crate::ledger::Request;
+use crate::clients::ledger::Request;
+use crate::events::lanes::Clients;
 use crate::narration::highlights::clients::invocation;
 use crate::narration::highlights::{Highlight, Highlights, Topic, request_sentence};
 use crate::narration::requests::{client_requests, is_of_client};
-use crate::narration::unsent::dropped_message;
-use crate::narration::words::name;
+use crate::notes::unsent::dropped_message;
 use crate::player::Player;
+use crate::text::words::name;
 
 /// Up to this many requests of clients are steps. More are a workload, and are counted.
 const REQUESTS_MAX: usize = 12;

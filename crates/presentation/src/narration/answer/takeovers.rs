@@ -3,15 +3,15 @@
 use splitbrain_base::lang::LocalizedText;
 use splitbrain_base::localized;
 
-use crate::ledger::Request;
-use crate::logs::Origin;
+use crate::clients::ledger::Request;
+use crate::cluster::roles::TermKind;
 use crate::narration::answer::facts::{Fact, Kind};
 use crate::narration::answer::fate;
 use crate::narration::answer::reason::Reason;
 use crate::narration::outcome::Outcome;
-use crate::narration::words::name;
 use crate::player::{Moment, Player};
-use crate::roles::TermKind;
+use crate::text::words::name;
+use crate::topics::logs::Origin;
 
 /// The fewest changes of leader that are a result in themselves.
 const LEADERS_MIN: usize = 3;

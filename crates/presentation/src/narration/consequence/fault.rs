@@ -6,9 +6,9 @@ use splitbrain_sim::fault::{Fault, MessageName};
 use splitbrain_sim::protocol::NodeId;
 
 use crate::narration::highlights::{is_cut, is_repair};
-use crate::narration::unsent::crash_of_drop;
-use crate::narration::words::{name, names};
+use crate::notes::unsent::crash_of_drop;
 use crate::player::{FaultOutcome, Player};
+use crate::text::words::{name, names};
 
 /// The node that a fault stops.
 pub(super) fn victim(fault: &Fault) -> Option<NodeId> {

@@ -7,12 +7,12 @@ mod observations;
 use splitbrain_base::lang::LocalizedText;
 use splitbrain_base::localized;
 
-use crate::lanes::value_word;
+use crate::events::lanes::value_word;
 pub use crate::narration::consequence::difference::{Difference, Scanned};
 use crate::narration::consequence::fault::{condition, victim};
 pub use crate::narration::consequence::observations::{Observation, Observations, Observed};
-use crate::narration::words::{clock_ms, property_name, sentence, spaced};
 use crate::player::{FaultOutcome, Player};
+use crate::text::words::{clock_ms, property_name, sentence, spaced};
 
 /// The most answers or findings of a run that are compared. Pairing them takes quadratic time.
 const OBSERVATIONS_MAX: usize = 2_000;

@@ -9,15 +9,15 @@ use splitbrain_judge::operation::Action;
 use splitbrain_sim::protocol::NodeId;
 use splitbrain_sim::sort::sort_by_number;
 
-use crate::history::{ClientAct, Completion, Outcome};
-use crate::identity::fingerprint;
-use crate::lanes::{At, Clients};
-use crate::ledger::Request;
+use crate::clients::history::{ClientAct, Completion, Outcome};
+use crate::clients::ledger::Request;
+use crate::comparison::identity::fingerprint;
+use crate::events::lanes::{At, Clients};
 use crate::narration::highlights::clients::completion;
-use crate::narration::words::name;
 use crate::player::Player;
 use crate::remark::RemarkKind;
-use crate::ring_report::Subject;
+use crate::text::words::name;
+use crate::topics::ring_report::Subject;
 
 /// An answer to a request, or a finding of the observer.
 #[derive(Clone, Debug, PartialEq)]

@@ -3,9 +3,9 @@
 use splitbrain_sim::fault::Fault;
 use splitbrain_sim::protocol::NodeId;
 
-use crate::lanes::At;
+use crate::events::lanes::At;
 use crate::narration::counts::{Standing, Tally};
-use crate::narration::unsent::crash_of_drop;
+use crate::notes::unsent::crash_of_drop;
 use crate::player::{
     EventCategory, LossReason, MessageEnd, MessageView, Moment, Picture, Player, Status,
 };

@@ -7,11 +7,11 @@ mod words;
 use splitbrain_base::lang::Lang;
 use splitbrain_sim::protocol::NodeId;
 
-use crate::description::memory::{complete, is_unasked};
-use crate::lanes::At;
+use crate::cluster::description::memory::{complete, is_unasked};
+use crate::events::lanes::At;
 pub use crate::narration::counts::absence::Absence;
 use crate::narration::counts::absence::absences;
-use crate::narration::unsent::unsent_by;
+use crate::notes::unsent::unsent_by;
 use crate::player::{EventCategory, Player};
 use crate::shown::{Count, Report};
 

@@ -5,9 +5,9 @@ use splitbrain_base::localized;
 use splitbrain_sim::protocol::NodeId;
 
 use crate::narration::counts::{Absence, Standing, Tally};
-use crate::narration::words::{name, names, spaced};
 use crate::player::ClusterInfo;
 use crate::shown::Report;
+use crate::text::words::{name, names, spaced};
 
 /// The most counted nodes that a sentence names.
 const NAMED_MAX: usize = 5;

@@ -4,10 +4,10 @@ use splitbrain_base::lang::LocalizedText;
 use splitbrain_sim::fault::{Fault, MessageName};
 use splitbrain_sim::protocol::NodeId;
 
-use crate::lanes::At;
+use crate::events::lanes::At;
 use crate::localized;
-use crate::narration::words::{name, names};
 use crate::player::{Moment, Player};
+use crate::text::words::{name, names};
 
 /// The two titles of a Byzantine fault: as injected by the reader ("You …"), and as part of the
 /// scenario. `None` for other faults.

@@ -7,15 +7,15 @@ use splitbrain_judge::operation::{Action, Update};
 use splitbrain_judge::session::Access;
 use splitbrain_sim::protocol::NodeId;
 
-use crate::history::ClientAct;
-use crate::lanes::{At, ClientOperation, Clients, OperationEnd, value_word};
+use crate::clients::history::ClientAct;
+use crate::events::lanes::{At, ClientOperation, Clients, OperationEnd, value_word};
 use crate::localized;
 use crate::narration::highlights::{Highlight, Highlights, Rank};
-use crate::narration::words::{ms, name};
 use crate::player::Player;
 use crate::remark::{Remark, RemarkKind};
 use crate::request_form::{self, Requester};
 use crate::script;
+use crate::text::words::{ms, name};
 
 /// The request that a node takes in an event, as a sentence without its full stop.
 pub fn request_sentence(player: &dyn Player, node: NodeId, event: u32) -> Option<LocalizedText> {

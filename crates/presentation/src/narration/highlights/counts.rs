@@ -7,9 +7,9 @@ use splitbrain_base::localized;
 use crate::narration::counts::{Absence, Standing, Tally};
 use crate::narration::highlights::{Highlight, Highlights, Rank, Topic};
 use crate::narration::reactions::Reaction;
-use crate::narration::words::name;
 use crate::player::Player;
 use crate::remark::RemarkKind;
+use crate::text::words::name;
 
 /// The number of events that one call of [`scan_counts`] looks at.
 const SCANNED_AT_ONCE: u32 = 200;

@@ -5,11 +5,11 @@ use splitbrain_base::lang::{Lang, LocalizedText};
 use splitbrain_base::localized;
 use splitbrain_sim::fault::Fault;
 
-use crate::fault_words::describe_both;
-use crate::lanes::At;
+use crate::events::lanes::At;
 use crate::narration::highlights::{Highlight, Rank, Topic};
-use crate::narration::words::{ms, name};
 use crate::player::{FaultOutcome, Player};
+use crate::text::fault_words::describe_both;
+use crate::text::words::{ms, name};
 
 /// The highlight of an event whose fault finds nothing to act on.
 pub(super) fn none(player: &dyn Player, all: &[FaultOutcome], at: At) -> Option<Highlight> {

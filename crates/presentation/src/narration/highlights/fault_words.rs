@@ -3,13 +3,13 @@
 use splitbrain_base::lang::LocalizedText;
 use splitbrain_sim::fault::Fault;
 
-use crate::groups::cut_off;
-use crate::lanes::At;
+use crate::cluster::groups::cut_off;
+use crate::events::lanes::At;
 use crate::localized;
 use crate::narration::highlights::faults::faults_sentence;
-use crate::narration::unsent::unsent_by;
-use crate::narration::words::{ms, name, names};
+use crate::notes::unsent::unsent_by;
 use crate::player::{Moment, Player};
+use crate::text::words::{ms, name, names};
 
 /// The words for faults that share a highlight, and their sentence if that says more. A node's
 /// fault stands on its lane, so its words do not name it.

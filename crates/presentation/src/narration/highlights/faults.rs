@@ -7,16 +7,16 @@ use splitbrain_sim::fault::{Fault, MessageName};
 use splitbrain_sim::protocol::NodeId;
 use splitbrain_sim::time::Time;
 
-use crate::groups::{Group, cut_off};
-use crate::lanes::At;
+use crate::cluster::groups::{Group, cut_off};
+use crate::cluster::roles::{NodeRole, RoleStyle};
+use crate::events::lanes::At;
 use crate::localized;
 use crate::narration::highlights::leaders::{Suspect, noun};
 use crate::narration::highlights::{Highlight, Highlights, Rank, Topic, byzantine};
 use crate::narration::news::previous_loss;
-use crate::narration::unsent::{crash_of_drop, dropped_message, kind_name, unsent_by};
-use crate::narration::words::{ms, name, names, sentence_case};
+use crate::notes::unsent::{crash_of_drop, dropped_message, kind_name, unsent_by};
 use crate::player::{FaultOutcome, Moment, Player};
-use crate::roles::{NodeRole, RoleStyle};
+use crate::text::words::{ms, name, names, sentence_case};
 
 /// The titles of a fault: as injected by the reader ("You …"), and as part of the scenario.
 struct Titles(LocalizedText, LocalizedText);

@@ -3,10 +3,10 @@
 use splitbrain_base::lang::LocalizedText;
 use splitbrain_sim::time::Time;
 
-use crate::lanes::At;
+use crate::events::lanes::At;
 use crate::narration::highlights::{Highlights, request_sentence};
-use crate::narration::words::sentence;
 use crate::player::Player;
+use crate::text::words::sentence;
 
 /// An edit takes effect at the playhead, or at most this much later.
 const EDIT_LAG_US: u64 = 1_000;

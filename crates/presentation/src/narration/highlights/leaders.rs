@@ -3,13 +3,13 @@
 use splitbrain_base::lang::LocalizedText;
 use splitbrain_sim::protocol::NodeId;
 
-use crate::lanes::{At, Clients};
+use crate::cluster::roles::{NodeRole, RoleSpan, RoleStyle, TermKind};
+use crate::events::lanes::{At, Clients};
 use crate::localized;
 use crate::narration::highlights::{Highlight, Highlights, Rank, Topic};
-use crate::narration::words::{ms, name, names};
 use crate::player::{ClusterInfo, EventCategory, FaultOutcome, Player};
 use crate::remark::{Remark, RemarkKind};
-use crate::roles::{NodeRole, RoleSpan, RoleStyle, TermKind};
+use crate::text::words::{ms, name, names};
 
 /// A leader's role as a noun inside a sentence. `None` if several nodes have a role of that name,
 /// as in a script, or if the name is a single letter.

@@ -3,12 +3,12 @@
 use splitbrain_base::lang::LocalizedText;
 use splitbrain_sim::protocol::NodeId;
 
-use crate::lanes::At;
+use crate::cluster::roles::MessageClass;
+use crate::events::lanes::At;
 use crate::localized;
 use crate::narration::highlights::{Highlight, Highlights, Rank};
-use crate::narration::words::{name, names};
 use crate::player::{Moment, Player};
-use crate::roles::MessageClass;
+use crate::text::words::{name, names};
 
 /// The number of events in which a protocol has gone through its phases once.
 const OPENING_EVENTS: u32 = 200;

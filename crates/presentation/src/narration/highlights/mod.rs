@@ -21,9 +21,9 @@ use splitbrain_sim::fault::TimedFault;
 use splitbrain_sim::protocol::{NodeId, PropertyKind};
 use splitbrain_sim::time::Time;
 
-use crate::allowance::Allowance;
-use crate::identity::fingerprint;
-use crate::lanes::At;
+use crate::cluster::roles::NodeRole;
+use crate::comparison::identity::fingerprint;
+use crate::events::lanes::At;
 use crate::localized;
 use crate::narration::counts::CountLog;
 pub(super) use crate::narration::highlights::clients::request_sentence;
@@ -35,13 +35,13 @@ use crate::narration::news::RefusalFilter;
 use crate::narration::noticed::evidence;
 use crate::narration::reactions::ReactionScan;
 use crate::narration::repetition::without_counters;
-use crate::narration::traffic::{FLIGHTS_MAX, Traffic};
-use crate::narration::words::{name, names, paragraph, sentence_case};
+use crate::notes::traffic::{FLIGHTS_MAX, Traffic};
 use crate::player::{EventCategory, Moment, Player};
 use crate::refusal::Refusal;
 use crate::remark::{Remark, RemarkKind};
-use crate::ring_report::{Report, Subject};
-use crate::roles::NodeRole;
+use crate::script::allowance::Allowance;
+use crate::text::words::{name, names, paragraph, sentence_case};
+use crate::topics::ring_report::{Report, Subject};
 
 /// The number of events that one call of [`Highlights::scan`] looks at.
 const SCANNED_AT_ONCE: u32 = 2_000;

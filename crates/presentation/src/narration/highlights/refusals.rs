@@ -4,12 +4,12 @@ use splitbrain_base::lang::LocalizedText;
 use splitbrain_base::localized;
 use splitbrain_sim::protocol::NodeId;
 
-use crate::lanes::At;
+use crate::events::lanes::At;
 use crate::narration::highlights::{Highlight, Highlights, Rank, Topic};
-use crate::narration::words::name;
 use crate::player::Player;
 use crate::refusal::{Refusal, Weight};
 use crate::remark::{Remark, RemarkKind};
+use crate::text::words::name;
 
 /// The refusal that a highlight tells, if it tells one.
 pub fn refusal_of(highlight: &Highlight) -> Option<&Refusal> {

@@ -3,11 +3,11 @@
 use splitbrain_base::lang::LocalizedText;
 use splitbrain_sim::sort::sort_by_number;
 
-use crate::identity::fingerprint;
+use crate::comparison::identity::fingerprint;
 use crate::narration::highlights::{Highlight, Highlights, Rank};
-use crate::narration::words::{at_time, paragraph, sentence_case};
 use crate::notes::Note;
 use crate::player::Moment;
+use crate::text::words::{at_time, paragraph, sentence_case};
 
 /// The least real time for which a generated note is shown.
 pub const NOTE_MS_MIN: f64 = 4_000.0;

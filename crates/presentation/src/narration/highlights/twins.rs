@@ -2,12 +2,12 @@
 
 use splitbrain_sim::protocol::NodeId;
 
-use crate::lanes::At;
+use crate::cluster::roles::MessageClass;
+use crate::events::lanes::At;
 use crate::localized;
 use crate::narration::highlights::{Highlight, Highlights, Rank};
-use crate::narration::words::name;
 use crate::player::{Moment, Player};
-use crate::roles::MessageClass;
+use crate::text::words::name;
 
 /// How many of the latest messages are searched for that of the other copy.
 const MESSAGES_SEARCHED: usize = 12;

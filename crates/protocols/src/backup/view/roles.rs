@@ -1,6 +1,8 @@
 //! Primary–backup: the roles of nodes and the classes of messages.
 
-use splitbrain_presentation::roles::{MessageClass, NodeRole, Quorum, RoleStyle, TermKind};
+use splitbrain_presentation::cluster::roles::{
+    MessageClass, NodeRole, Quorum, RoleStyle, TermKind,
+};
 
 use crate::backup::{Acknowledge, Message, PrimaryBackup, State};
 use crate::view::roles::{BACKUP, CLIENT, PRIMARY};

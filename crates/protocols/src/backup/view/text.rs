@@ -1,7 +1,7 @@
 //! Texts of primary–backup replication.
 
 use splitbrain_base::lang::{LocalizedText, StaticText};
-use splitbrain_presentation::replication_scheme::ReplicationScheme;
+use splitbrain_presentation::topics::replication_scheme::ReplicationScheme;
 
 use crate::backup::{Acknowledge, Finding, Note};
 pub use crate::facts::backup::{PROPERTIES, STATE_LABELS};

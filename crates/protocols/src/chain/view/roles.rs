@@ -1,6 +1,6 @@
 //! Chain replication: the roles of nodes and the classes of messages.
 
-use splitbrain_presentation::roles::{MessageClass, NodeRole, RoleStyle};
+use splitbrain_presentation::cluster::roles::{MessageClass, NodeRole, RoleStyle};
 use splitbrain_sim::protocol::NodeId;
 
 use crate::chain::{ChainReplication, Message, State};

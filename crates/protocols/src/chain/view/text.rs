@@ -1,7 +1,7 @@
 //! Texts of chain replication.
 
 use splitbrain_base::lang::{LocalizedText, StaticText};
-use splitbrain_presentation::replication_scheme::ReplicationScheme;
+use splitbrain_presentation::topics::replication_scheme::ReplicationScheme;
 
 use crate::chain::{Finding, Note};
 pub use crate::facts::chain::{PROPERTIES, STATE_LABELS};

@@ -8,12 +8,10 @@ mod stripe;
 mod text;
 
 use splitbrain_base::lang::{Lang, StaticText};
-use splitbrain_presentation::checks::{SoFar, unless};
-use splitbrain_presentation::costs::{Attribution, Written};
-use splitbrain_presentation::history::{Completion, Edn, Operation, Outcome};
+use splitbrain_presentation::clients::history::{Completion, Edn, Operation, Outcome};
+use splitbrain_presentation::cluster::roles::{MessageClass, NodeRole, RoleStyle};
 use splitbrain_presentation::measures::Measure;
 use splitbrain_presentation::naming::Naming;
-use splitbrain_presentation::notation::StatePart;
 use splitbrain_presentation::player::{
     ClusterInfo, ClusterNode, Glyph, Hue, LocalizedText, MessageKind,
 };
@@ -21,8 +19,10 @@ use splitbrain_presentation::protocol_view::ProtocolView;
 use splitbrain_presentation::refusal::{NodeStep, Refusal};
 use splitbrain_presentation::remark::{Remark, Remarked};
 use splitbrain_presentation::request_form::{Entry, RequestField, RequestForm, Requester};
-use splitbrain_presentation::roles::{MessageClass, NodeRole, RoleStyle};
 use splitbrain_presentation::shown::{Observed, Shown, ShownMark, ShownMessage, Slots};
+use splitbrain_presentation::text::notation::StatePart;
+use splitbrain_presentation::topics::costs::{Attribution, Written};
+use splitbrain_presentation::verdict::checks::{SoFar, unless};
 use splitbrain_presentation::views::{ClientView, CostView, MeasureView, RunEnd, StripeView};
 use splitbrain_presentation::{localized, message_kinds};
 use splitbrain_sim::protocol::{Configured, Goal, NodeId, Property, Protocol, StateRows};

@@ -6,7 +6,7 @@ use splitbrain_presentation::shown::{
     Cell, ChipStyle, Count, FINDINGS_MAX, Observed, Report, Shown, ShownMark, ShownMessage, Slot,
     Slots, Tint, Tone,
 };
-use splitbrain_presentation::stripe::ReadOutcome;
+use splitbrain_presentation::topics::stripe::ReadOutcome;
 use splitbrain_sim::protocol::{NodeId, Protocol};
 
 use crate::disks::controller::{Active, Phase};

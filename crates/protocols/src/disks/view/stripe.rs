@@ -1,9 +1,11 @@
 //! The picture of every stored bit, with what each disk reads and what the code costs.
 
-use splitbrain_presentation::durability::{self, Redundancy};
 use splitbrain_presentation::localized;
 use splitbrain_presentation::player::LocalizedText;
-use splitbrain_presentation::stripe::{Bit, BitColumn, CodeCost, ReadOutcome, Shard, Stripe};
+use splitbrain_presentation::topics::durability::{self, Redundancy};
+use splitbrain_presentation::topics::stripe::{
+    Bit, BitColumn, CodeCost, ReadOutcome, Shard, Stripe,
+};
 use splitbrain_presentation::views::StripeView;
 use splitbrain_sim::protocol::NodeId;
 use splitbrain_sim::world_view::WorldView;

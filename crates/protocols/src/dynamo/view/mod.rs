@@ -10,20 +10,20 @@ mod text;
 
 use splitbrain_base::lang::{Lang, StaticText};
 use splitbrain_judge::session::Session;
-use splitbrain_presentation::checks::SoFar;
-use splitbrain_presentation::lanes::{Clients, Holding};
+use splitbrain_presentation::cluster::roles::{MessageClass, NodeRole, Quorum};
+use splitbrain_presentation::events::lanes::{Clients, Holding};
 use splitbrain_presentation::message_kinds;
 use splitbrain_presentation::naming::Naming;
-use splitbrain_presentation::notation::StatePart;
 use splitbrain_presentation::player::{
     ClusterInfo, ClusterNode, Glyph, Hue, LocalizedText, MessageKind,
 };
 use splitbrain_presentation::protocol_view::ProtocolView;
 use splitbrain_presentation::refusal::{NodeStep, Refusal};
 use splitbrain_presentation::remark::{Remark, Remarked};
-use splitbrain_presentation::replication_scheme::ReplicationScheme;
-use splitbrain_presentation::roles::{MessageClass, NodeRole, Quorum};
 use splitbrain_presentation::shown::{Observed, Shown, ShownMark, ShownMessage, Slots};
+use splitbrain_presentation::text::notation::StatePart;
+use splitbrain_presentation::topics::replication_scheme::ReplicationScheme;
+use splitbrain_presentation::verdict::checks::SoFar;
 use splitbrain_presentation::views::ClientView;
 use splitbrain_sim::protocol::{Configured, Goal, NodeId, Property, Protocol, StateRows};
 use splitbrain_sim::world_view::WorldView;

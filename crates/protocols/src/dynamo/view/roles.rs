@@ -1,6 +1,6 @@
 //! Dynamo: the roles of nodes and the classes of messages.
 
-use splitbrain_presentation::roles::{MessageClass, NodeRole, Quorum, RoleStyle};
+use splitbrain_presentation::cluster::roles::{MessageClass, NodeRole, Quorum, RoleStyle};
 
 use crate::dynamo::{Dynamo, Message, ServerId, State};
 use crate::view::roles::{CLIENT, REPLICA};

@@ -1,7 +1,7 @@
 //! Puts and gets as reads and writes of clients. Who asks a member is its client.
 
-use splitbrain_presentation::history::Outcome;
-use splitbrain_presentation::lanes::requests::{FIRST, KeyAccess, Reaction, RequestStep};
+use splitbrain_presentation::clients::history::Outcome;
+use splitbrain_presentation::events::lanes::requests::{FIRST, KeyAccess, Reaction, RequestStep};
 
 use crate::hash_ring::{Answer, Ask, HashRing, Request, State, Value, Version, name};
 

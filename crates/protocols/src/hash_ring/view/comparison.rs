@@ -4,7 +4,7 @@ use splitbrain_base::localized;
 use splitbrain_placement::algorithm::Algorithm;
 use splitbrain_placement::compare::Comparison;
 use splitbrain_presentation::player::LocalizedText;
-use splitbrain_presentation::ring_data::{Comparing, ComparisonRow, Measured};
+use splitbrain_presentation::topics::ring_data::{Comparing, ComparisonRow, Measured};
 use splitbrain_sim::protocol::NodeId;
 use splitbrain_sim::world_view::WorldView;
 

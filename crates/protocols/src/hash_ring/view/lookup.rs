@@ -3,7 +3,7 @@
 use splitbrain_base::localized;
 use splitbrain_placement::ring::Ring;
 use splitbrain_presentation::player::LocalizedText;
-use splitbrain_presentation::ring_data::KeyPath;
+use splitbrain_presentation::topics::ring_data::KeyPath;
 use splitbrain_sim::protocol::NodeId;
 use splitbrain_sim::world_view::WorldView;
 

@@ -18,24 +18,24 @@ mod unavailable;
 
 use splitbrain_base::lang::{Lang, StaticText};
 use splitbrain_base::{localized, text};
-use splitbrain_presentation::checks::SoFar;
-use splitbrain_presentation::lanes::Clients;
-use splitbrain_presentation::lanes::requests::{Reaction, RequestStep};
+use splitbrain_presentation::cluster::roles::{MessageClass, NodeRole};
+use splitbrain_presentation::events::lanes::Clients;
+use splitbrain_presentation::events::lanes::requests::{Reaction, RequestStep};
 use splitbrain_presentation::message_kinds;
 use splitbrain_presentation::naming::Naming;
-use splitbrain_presentation::notation::StatePart;
 use splitbrain_presentation::player::{
     ClusterInfo, ClusterNode, Glyph, Hue, LocalizedText, MessageKind,
 };
 use splitbrain_presentation::protocol_view::ProtocolView;
 use splitbrain_presentation::refusal::{NodeStep, Refusal};
 use splitbrain_presentation::remark::{Remark, Remarked};
-use splitbrain_presentation::ring_data::{Bars, Comparing, KeyPath, RingPicture, dress};
-use splitbrain_presentation::ring_report::{Report, ToldRequest};
-use splitbrain_presentation::roles::{MessageClass, NodeRole};
-use splitbrain_presentation::run_verdict::{LOST_WRITE_ALLOWED, STALE_READ_ALLOWED};
 use splitbrain_presentation::shown::{Shown, ShownMessage, Slots};
-use splitbrain_presentation::unavailable_keys::UnavailableKeys;
+use splitbrain_presentation::text::notation::StatePart;
+use splitbrain_presentation::topics::ring_data::{Bars, Comparing, KeyPath, RingPicture, dress};
+use splitbrain_presentation::topics::ring_report::{Report, ToldRequest};
+use splitbrain_presentation::topics::unavailable_keys::UnavailableKeys;
+use splitbrain_presentation::verdict::checks::SoFar;
+use splitbrain_presentation::verdict::run_verdict::{LOST_WRITE_ALLOWED, STALE_READ_ALLOWED};
 use splitbrain_presentation::views::{ClientView, MeasureView, RingView};
 use splitbrain_sim::protocol::{Configured, Goal, NodeId, Property, Protocol, StateRows};
 use splitbrain_sim::request_text::RequestText;

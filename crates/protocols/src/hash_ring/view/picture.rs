@@ -11,7 +11,7 @@ use splitbrain_base::prose::joined;
 use splitbrain_placement::compare::least_moved;
 use splitbrain_placement::ring::positions_of;
 use splitbrain_presentation::player::LocalizedText;
-use splitbrain_presentation::ring_data::{
+use splitbrain_presentation::topics::ring_data::{
     Bars, DOTS_MAX, KEYS_DRAWN_MAX, KeyMark, MemberLook, MovedArc, PlacedBy, RingChange,
     RingPicture, RingPoint,
 };

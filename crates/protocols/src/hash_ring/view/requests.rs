@@ -3,7 +3,7 @@
 use splitbrain_base::lang::{LocalizedText, StaticText};
 use splitbrain_base::localized;
 use splitbrain_presentation::request_form::{Entry, RequestField, RequestForm, Requester};
-use splitbrain_presentation::ring_report::ToldRequest;
+use splitbrain_presentation::topics::ring_report::ToldRequest;
 use splitbrain_sim::protocol::NodeId;
 
 use crate::hash_ring::table::slot_of;

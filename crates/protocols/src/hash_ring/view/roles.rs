@@ -1,7 +1,7 @@
 //! The hash ring: the roles of nodes and the classes of messages.
 
 use splitbrain_base::label::Label;
-use splitbrain_presentation::roles::{MessageClass, NodeRole};
+use splitbrain_presentation::cluster::roles::{MessageClass, NodeRole};
 use splitbrain_sim::protocol::NodeId;
 
 use crate::hash_ring::messages::quantity;

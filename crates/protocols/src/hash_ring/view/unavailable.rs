@@ -3,8 +3,8 @@
 use splitbrain_base::lang::{LocalizedText, StaticText};
 use splitbrain_base::localized;
 use splitbrain_base::prose::joined;
-use splitbrain_presentation::ring_data::KEYS_DRAWN_MAX;
-use splitbrain_presentation::unavailable_keys::UnavailableKeys;
+use splitbrain_presentation::topics::ring_data::KEYS_DRAWN_MAX;
+use splitbrain_presentation::topics::unavailable_keys::UnavailableKeys;
 use splitbrain_sim::protocol::NodeId;
 use splitbrain_sim::world_view::WorldView;
 

@@ -1,6 +1,6 @@
 //! Distributed locks: the roles of nodes and the classes of messages.
 
-use splitbrain_presentation::roles::{MessageClass, NodeRole, Quorum, RoleStyle};
+use splitbrain_presentation::cluster::roles::{MessageClass, NodeRole, Quorum, RoleStyle};
 
 use crate::lock::{DistributedLock, Kind, Message, State};
 use crate::view::roles::CLIENT;

@@ -1,6 +1,6 @@
 //! Multi-Paxos: the roles of nodes and the classes of messages.
 
-use splitbrain_presentation::roles::{MessageClass, NodeRole, Quorum, TermKind};
+use splitbrain_presentation::cluster::roles::{MessageClass, NodeRole, Quorum, TermKind};
 
 use crate::multi_paxos::{Message, MultiPaxos, Role, State};
 use crate::replicated_log::view as shared;

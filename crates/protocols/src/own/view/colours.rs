@@ -1,7 +1,7 @@
 //! The colours of a script's messages. They tell kinds apart, or the words of the only kind.
 
 use splitbrain_base::lang::Lang;
-use splitbrain_presentation::logs::LogMessage;
+use splitbrain_presentation::topics::logs::LogMessage;
 use splitbrain_presentation::views::LogView;
 
 use crate::own::view::shown;

@@ -7,12 +7,12 @@ use splitbrain_base::localized;
 use splitbrain_presentation::script::marks::NoteMark;
 use splitbrain_presentation::script::requests::FormsByNode;
 use splitbrain_presentation::script::run::{MessageWords, OpenGoals, RanPart, Recorded};
+use splitbrain_presentation::script::table::{Checks, Table};
 use splitbrain_presentation::script::view::{
     Cause, Doubt, GoalState, Restrictions, ScriptView, StatedFaultModel,
 };
 use splitbrain_presentation::script::warning::{RuleOff, Warning};
 use splitbrain_presentation::shown::ShownMark;
-use splitbrain_presentation::table::{Checks, Table};
 use splitbrain_script::coverage::Coverage;
 use splitbrain_script::error::{TextRange, position};
 use splitbrain_script::interpreter::PROPERTY_STEPS_MAX;

@@ -3,8 +3,8 @@
 use splitbrain_judge::operation::Outcome as Ending;
 use splitbrain_judge::session::Session;
 use splitbrain_judge::transactions::Access;
-use splitbrain_presentation::history::{Completion, Edn, Operation, Outcome};
-use splitbrain_presentation::lanes::Clients;
+use splitbrain_presentation::clients::history::{Completion, Edn, Operation, Outcome};
+use splitbrain_presentation::events::lanes::Clients;
 use splitbrain_presentation::script::run::RecordedTransaction;
 use splitbrain_presentation::views::ClientView;
 use splitbrain_script::program::Role;

@@ -19,8 +19,8 @@ mod warnings;
 
 use splitbrain_base::lang::StaticText;
 use splitbrain_base::localized;
-use splitbrain_presentation::checks::{READS_BYZANTINE_STATE, SoFar, unless};
-use splitbrain_presentation::lanes::Holding;
+use splitbrain_presentation::cluster::roles::{MessageClass, NodeRole, Quorum, RoleStyle};
+use splitbrain_presentation::events::lanes::Holding;
 use splitbrain_presentation::naming::Naming;
 use splitbrain_presentation::player::{
     ClusterInfo, ClusterNode, Glyph, Hue, LocalizedText, MessageKind, PropertyText,
@@ -28,11 +28,11 @@ use splitbrain_presentation::player::{
 use splitbrain_presentation::protocol_view::{NODES_ONLY_STOP, ProtocolView};
 use splitbrain_presentation::remark::{Remark, Remarked};
 use splitbrain_presentation::request_form::{RequestForm, Requester};
-use splitbrain_presentation::roles::{MessageClass, NodeRole, Quorum, RoleStyle};
 use splitbrain_presentation::script::view::{
     HISTORY_UNDECIDED, NEITHER_TRUE_NOR_FALSE, NODE_HALTED, SCRIPT_RUNS_ID, ScriptView,
 };
 use splitbrain_presentation::shown::{Shown, ShownMessage, Slots};
+use splitbrain_presentation::verdict::checks::{READS_BYZANTINE_STATE, SoFar, unless};
 use splitbrain_presentation::views::{ClientView, LogView, MeasureView};
 use splitbrain_script::display::listed;
 use splitbrain_script::interpreter;

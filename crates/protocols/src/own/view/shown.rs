@@ -3,8 +3,8 @@
 
 use splitbrain_base::lang::{Lang, LocalizedText};
 use splitbrain_base::localized;
-use splitbrain_presentation::lanes::Holding;
-use splitbrain_presentation::roles::Quorum;
+use splitbrain_presentation::cluster::roles::Quorum;
+use splitbrain_presentation::events::lanes::Holding;
 use splitbrain_presentation::script::marks::NoteMark;
 use splitbrain_presentation::script::run::MessageWords;
 use splitbrain_script::interpreter::templates::hole_values;

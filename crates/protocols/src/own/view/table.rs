@@ -2,9 +2,9 @@
 
 use splitbrain_base::lang::{Lang, LocalizedText};
 use splitbrain_base::localized;
-use splitbrain_presentation::checks::Check;
 use splitbrain_presentation::protocol_view::ProtocolView;
-use splitbrain_presentation::table::{Cell, Checks, Table, Tone};
+use splitbrain_presentation::script::table::{Cell, Checks, Table, Tone};
+use splitbrain_presentation::verdict::checks::Check;
 use splitbrain_script::interpreter::{self, REACTION_STEPS_MAX};
 use splitbrain_script::value::Value;
 use splitbrain_sim::protocol::NodeId;

@@ -1,6 +1,8 @@
 //! Paxos: the roles of nodes and the classes of messages.
 
-use splitbrain_presentation::roles::{MessageClass, NodeRole, Quorum, RoleStyle, TermKind};
+use splitbrain_presentation::cluster::roles::{
+    MessageClass, NodeRole, Quorum, RoleStyle, TermKind,
+};
 
 use crate::paxos::{Message, Paxos, Phase, State};
 use crate::view::roles::{ACCEPTOR, LEARNER};

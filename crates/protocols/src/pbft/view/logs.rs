@@ -3,10 +3,10 @@
 use std::borrow::Cow;
 
 use splitbrain_presentation::localized;
-use splitbrain_presentation::logs::signatures::{Signatures, Tally};
-use splitbrain_presentation::logs::table::GAP;
-use splitbrain_presentation::logs::{LogEntry, LogMessage, Logs, Origin, ServerLog};
 use splitbrain_presentation::player::LocalizedText;
+use splitbrain_presentation::topics::logs::signatures::{Signatures, Tally};
+use splitbrain_presentation::topics::logs::table::GAP;
+use splitbrain_presentation::topics::logs::{LogEntry, LogMessage, Logs, Origin, ServerLog};
 use splitbrain_presentation::views::LogView;
 use splitbrain_sim::fingerprint;
 use splitbrain_sim::protocol::{NodeId, Protocol};

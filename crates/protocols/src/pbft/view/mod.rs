@@ -9,18 +9,20 @@ mod text;
 
 use splitbrain_base::lang::{Lang, StaticText};
 use splitbrain_judge::session::Session;
-use splitbrain_presentation::checks::SoFar;
-use splitbrain_presentation::lanes::{Clients, Holding};
+use splitbrain_presentation::cluster::roles::{
+    MessageClass, NodeRole, Quorum, RoleStyle, TermKind,
+};
+use splitbrain_presentation::events::lanes::{Clients, Holding};
 use splitbrain_presentation::measures::Measure;
 use splitbrain_presentation::naming::Naming;
-use splitbrain_presentation::notation::StatePart;
 use splitbrain_presentation::player::{ClusterInfo, Glyph, Hue, LocalizedText, MessageKind};
 use splitbrain_presentation::protocol_view::ProtocolView;
 use splitbrain_presentation::refusal::{NodeStep, Refusal};
 use splitbrain_presentation::remark::{Remark, Remarked};
-use splitbrain_presentation::replication_scheme::ReplicationScheme;
-use splitbrain_presentation::roles::{MessageClass, NodeRole, Quorum, RoleStyle, TermKind};
 use splitbrain_presentation::shown::{Shown, ShownMessage, Slots};
+use splitbrain_presentation::text::notation::StatePart;
+use splitbrain_presentation::topics::replication_scheme::ReplicationScheme;
+use splitbrain_presentation::verdict::checks::SoFar;
 use splitbrain_presentation::views::{ClientView, LogView, MeasureView};
 use splitbrain_presentation::{localized, message_kinds};
 use splitbrain_sim::protocol::{Configured, Goal, NodeId, Property, StateRows};

@@ -1,6 +1,6 @@
 //! The servers' logs as plain data, for the picture of them.
 
-use splitbrain_presentation::logs::{LogEntry, Logs, ServerLog, folded};
+use splitbrain_presentation::topics::logs::{LogEntry, Logs, ServerLog, folded};
 use splitbrain_sim::protocol::NodeId;
 use splitbrain_sim::world_view::WorldView;
 

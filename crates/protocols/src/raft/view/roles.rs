@@ -1,6 +1,8 @@
 //! Raft: the roles of nodes and the classes of messages.
 
-use splitbrain_presentation::roles::{MessageClass, NodeRole, Quorum, RoleStyle, TermKind};
+use splitbrain_presentation::cluster::roles::{
+    MessageClass, NodeRole, Quorum, RoleStyle, TermKind,
+};
 use splitbrain_sim::protocol::NodeId;
 use splitbrain_sim::world_view::WorldView;
 

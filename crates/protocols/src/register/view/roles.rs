@@ -1,6 +1,6 @@
 //! The quorum register: the roles of nodes and the classes of messages.
 
-use splitbrain_presentation::roles::{MessageClass, NodeRole, Quorum};
+use splitbrain_presentation::cluster::roles::{MessageClass, NodeRole, Quorum};
 
 use crate::register::{Content, Message, QuorumRegister, State};
 use crate::view::roles::{CLIENT, REPLICA};

@@ -9,7 +9,7 @@ use splitbrain_judge::clients::{Broken, IllegalResponse};
 use splitbrain_judge::operation::{Action, Update, Value};
 use splitbrain_judge::session::{Access, Session};
 use splitbrain_judge::untimed::Contradiction;
-use splitbrain_presentation::lanes::Holding;
+use splitbrain_presentation::events::lanes::Holding;
 use splitbrain_presentation::player::{ClusterNode, Hue, LocalizedText, PropertyText};
 use splitbrain_presentation::request_form::{Entry, RequestField, RequestForm, Requester};
 use splitbrain_sim::protocol::{Goal, NodeId};

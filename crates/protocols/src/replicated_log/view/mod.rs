@@ -8,14 +8,14 @@ pub(crate) mod shown;
 use splitbrain_base::lang::StaticText;
 use splitbrain_judge::operation::Action;
 use splitbrain_judge::session::Session;
-use splitbrain_presentation::lanes::Holding;
-use splitbrain_presentation::logs::{LogMessage, Origin};
+use splitbrain_presentation::cluster::roles::{MessageClass, Quorum};
+use splitbrain_presentation::events::lanes::Holding;
 use splitbrain_presentation::message_kinds;
 use splitbrain_presentation::player::{
     ClusterInfo, ClusterNode, Glyph, Hue, LocalizedText, MessageKind,
 };
 use splitbrain_presentation::request_form::{Entry, RequestField, RequestForm, Requester};
-use splitbrain_presentation::roles::{MessageClass, Quorum};
+use splitbrain_presentation::topics::logs::{LogMessage, Origin};
 use splitbrain_sim::protocol::{Goal, NodeId, Protocol};
 
 pub use crate::facts::replicated_log::properties::{

@@ -8,11 +8,10 @@ mod shown;
 mod text;
 
 use splitbrain_base::lang::{Lang, StaticText};
-use splitbrain_presentation::checks::{SoFar, unless};
-use splitbrain_presentation::membership::{Belief, Health};
+use splitbrain_presentation::cluster::membership::{Belief, Health};
+use splitbrain_presentation::cluster::roles::{MessageClass, NodeRole};
 use splitbrain_presentation::message_kinds;
 use splitbrain_presentation::naming::Naming;
-use splitbrain_presentation::notation::StatePart;
 use splitbrain_presentation::player::{
     ClusterInfo, ClusterNode, Glyph, Hue, LocalizedText, MessageKind,
 };
@@ -20,8 +19,9 @@ use splitbrain_presentation::protocol_view::ProtocolView;
 use splitbrain_presentation::refusal::{NodeStep, Refusal};
 use splitbrain_presentation::remark::{Remark, Remarked};
 use splitbrain_presentation::request_form::{RequestForm, Requester};
-use splitbrain_presentation::roles::{MessageClass, NodeRole};
 use splitbrain_presentation::shown::{Observed, Shown, ShownMark, ShownMessage, Slots};
+use splitbrain_presentation::text::notation::StatePart;
+use splitbrain_presentation::verdict::checks::{SoFar, unless};
 use splitbrain_presentation::views::{MeasureView, MembershipView};
 use splitbrain_sim::protocol::{Configured, Goal, NodeId, Property, StateRows};
 use splitbrain_sim::world_view::WorldView;

@@ -1,6 +1,6 @@
 //! Viewstamped Replication: the roles of nodes and the classes of messages.
 
-use splitbrain_presentation::roles::{MessageClass, NodeRole, RoleStyle, TermKind};
+use splitbrain_presentation::cluster::roles::{MessageClass, NodeRole, RoleStyle, TermKind};
 
 use crate::replicated_log::view as shared;
 use crate::view::roles::{BACKUP, CLIENT, PRIMARY, RECOVERING};

@@ -9,7 +9,7 @@ use splitbrain_catalog as catalog;
 use splitbrain_catalog::sandboxes::bare_base;
 use splitbrain_presentation::narration::consequence::{Consequence, Observations};
 use splitbrain_presentation::player::{EventCategory, Player};
-use splitbrain_presentation::settling::{EndState, settling};
+use splitbrain_presentation::verdict::settling::{EndState, settling};
 use splitbrain_scenario::scenario::Scenario;
 use splitbrain_sim::fault::TimedFault;
 use splitbrain_sim::time::Time;

@@ -3,7 +3,7 @@
 use splitbrain_base::lang::{LocalizedText, StaticText};
 use splitbrain_judge::transactions::Level as Isolation;
 use splitbrain_judge::verdict::Level as Consistency;
-use splitbrain_presentation::lanes::verdict::{SHOWN, level_text};
+use splitbrain_presentation::events::lanes::verdict::{SHOWN, level_text};
 use splitbrain_presentation::localized;
 
 use crate::history::read::{End, History, Source};

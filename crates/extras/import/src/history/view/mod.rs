@@ -23,7 +23,7 @@ pub mod request;
 pub mod search;
 mod shapes;
 mod skipped;
-pub use splitbrain_presentation::lanes::transaction_text;
+pub use splitbrain_presentation::events::lanes::transaction_text;
 mod transactions;
 pub mod unused;
 pub mod verdicts;

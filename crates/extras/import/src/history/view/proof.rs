@@ -6,7 +6,7 @@ use splitbrain_base::lang::LocalizedText;
 use splitbrain_base::localized;
 use splitbrain_judge::search::Responses;
 use splitbrain_judge::verdict::{Break, Reason};
-use splitbrain_presentation::lanes::explanation::{OperationText, explain};
+use splitbrain_presentation::events::lanes::explanation::{OperationText, explain};
 
 use crate::history::read::functions::{has_result, is_read};
 use crate::history::read::keys::argument;

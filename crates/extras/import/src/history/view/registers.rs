@@ -6,7 +6,7 @@ use splitbrain_judge::bounded::{Decision, Undecided, register_levels};
 use splitbrain_judge::budget::{Budget, Cause};
 use splitbrain_judge::object::CasRegister;
 use splitbrain_judge::operation::Action;
-use splitbrain_presentation::lanes::verdict::SHOWN;
+use splitbrain_presentation::events::lanes::verdict::SHOWN;
 
 use crate::history::read::{End, History};
 use crate::history::view::actions::{self, Values};

@@ -4,8 +4,8 @@
 use std::borrow::Cow;
 
 use serde::{Deserialize, Serialize};
-use splitbrain_presentation::lanes::verdict::{SHOWN, level_text};
-use splitbrain_presentation::worker_message::{decode, encode};
+use splitbrain_presentation::events::lanes::verdict::{SHOWN, level_text};
+use splitbrain_presentation::export::worker_message::{decode, encode};
 
 use crate::history::read::read;
 use crate::history::view::judging::Judging;

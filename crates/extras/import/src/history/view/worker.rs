@@ -4,7 +4,7 @@
 use std::borrow::Cow;
 
 use serde::{Deserialize, Serialize};
-use splitbrain_presentation::worker_message::{decode, encode};
+use splitbrain_presentation::export::worker_message::{decode, encode};
 
 use crate::history::read::{FileReader, Files, Options, Outcomes};
 use crate::history::view::Choices;

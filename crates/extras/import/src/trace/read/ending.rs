@@ -2,7 +2,7 @@
 
 use splitbrain_base::lang::LocalizedText;
 use splitbrain_base::localized;
-use splitbrain_presentation::ending::{Ending, Lasso};
+use splitbrain_presentation::verdict::ending::{Ending, Lasso};
 
 use crate::trace::read::origin::Origin;
 use crate::trace::read::trace::{Order, Trace};

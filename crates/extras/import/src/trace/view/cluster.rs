@@ -1,7 +1,7 @@
 //! The hosts of an imported trace as a cluster, and the unit of its times.
 
 use splitbrain_base::lang::StaticText;
-use splitbrain_presentation::cluster_info::STEP_WORTH_MS;
+use splitbrain_presentation::cluster::cluster_info::STEP_WORTH_MS;
 use splitbrain_presentation::player::{ClusterInfo, ClusterNode, Glyph, Hue, MessageKind, Unit};
 use splitbrain_sim::protocol::NodeId;
 

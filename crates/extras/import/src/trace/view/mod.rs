@@ -10,8 +10,8 @@ use std::hash::Hasher;
 use std::rc::Rc;
 
 use splitbrain_base::lang::Lang;
-use splitbrain_presentation::ending::Ending;
 use splitbrain_presentation::player::*;
+use splitbrain_presentation::verdict::ending::Ending;
 use splitbrain_sim::fault::MessageName;
 use splitbrain_sim::fingerprint::Fingerprint;
 use splitbrain_sim::protocol::NodeId;

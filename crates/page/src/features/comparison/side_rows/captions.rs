@@ -1,8 +1,8 @@
 //! The caption of a row: the consistency guarantees that hold, a summary of anomalies or waits, and
 //! the costs.
 
-use splitbrain_presentation::lanes::verdict::{SHOWN, Status, level_text};
-use splitbrain_presentation::side_row::summary::{rungs, summary};
+use splitbrain_presentation::comparison::side_row::summary::{rungs, summary};
+use splitbrain_presentation::events::lanes::verdict::{SHOWN, Status, level_text};
 use yew::prelude::*;
 
 use crate::features::comparison::side_rows::Side;

@@ -1,8 +1,8 @@
 //! The form for a note, in the place where it will be read.
 
 use splitbrain_draw::memo::memo_with_hooks;
-use splitbrain_presentation::narration::reading::named_nodes;
-use splitbrain_presentation::writer_names::with_ids;
+use splitbrain_presentation::notes::reading::named_nodes;
+use splitbrain_presentation::text::writer_names::with_ids;
 use splitbrain_scenario::prediction::is_question;
 use splitbrain_sim::time::Time;
 use yew::functional::Hook;

@@ -1,6 +1,6 @@
 //! Paxos Commit: the roles of nodes and the classes of messages.
 
-use splitbrain_presentation::roles::{MessageClass, NodeRole, Quorum, TermKind};
+use splitbrain_presentation::cluster::roles::{MessageClass, NodeRole, Quorum, TermKind};
 use splitbrain_sim::protocol::NodeId;
 
 use crate::atomic_commit::paxos_commit::acceptor::Leadership;

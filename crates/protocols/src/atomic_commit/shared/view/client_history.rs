@@ -1,7 +1,7 @@
 //! Transactions as clients see them: the same in every protocol of atomic commitment.
 
-use splitbrain_presentation::history;
-use splitbrain_presentation::lanes::requests::{KeyAccess, Reaction, RequestStep};
+use splitbrain_presentation::clients::history;
+use splitbrain_presentation::events::lanes::requests::{KeyAccess, Reaction, RequestStep};
 use splitbrain_sim::request_text::RequestText;
 
 use crate::atomic_commit::shared::transaction::{Id, parse};

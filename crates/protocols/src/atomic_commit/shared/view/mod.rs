@@ -17,10 +17,10 @@ pub mod text;
 use splitbrain_base::lang::StaticText;
 use splitbrain_base::localized;
 use splitbrain_base::prose::joined;
-use splitbrain_presentation::checks::SoFar;
-use splitbrain_presentation::costs::{Attribution, Block, Lock, Written};
 use splitbrain_presentation::naming::Naming;
 use splitbrain_presentation::player::{ClusterNode, Hue, LocalizedText};
+use splitbrain_presentation::topics::costs::{Attribution, Block, Lock, Written};
+use splitbrain_presentation::verdict::checks::SoFar;
 use splitbrain_sim::protocol::{Goal, NodeId, Property};
 use splitbrain_sim::world_view::{WorldView, is_running};
 

@@ -1,6 +1,6 @@
 //! The roles that the commit protocols share.
 
-use splitbrain_presentation::roles::{NodeRole, RoleStyle};
+use splitbrain_presentation::cluster::roles::{NodeRole, RoleStyle};
 
 use crate::atomic_commit::shared::bank::{Bank, Phase};
 

@@ -1,7 +1,7 @@
 //! A node's state for readers: accounts have their names, and requests are not in link syntax.
 
 use splitbrain_base::lang::Lang;
-use splitbrain_presentation::notation::StatePart;
+use splitbrain_presentation::text::notation::StatePart;
 use splitbrain_sim::protocol::StateRows;
 
 use crate::atomic_commit::shared::CommitProtocol;

@@ -1,6 +1,6 @@
 //! Three-phase commit: the roles of nodes and the classes of messages.
 
-use splitbrain_presentation::roles::{MessageClass, NodeRole, RoleStyle};
+use splitbrain_presentation::cluster::roles::{MessageClass, NodeRole, RoleStyle};
 
 use crate::atomic_commit::shared::view::roles::{COORDINATOR, participant};
 use crate::atomic_commit::three_phase::participant::TerminationState;

@@ -1,6 +1,6 @@
 //! Two-phase commit: the roles of nodes and the classes of messages.
 
-use splitbrain_presentation::roles::{MessageClass, NodeRole};
+use splitbrain_presentation::cluster::roles::{MessageClass, NodeRole};
 
 use crate::atomic_commit::shared::view::roles::{COORDINATOR, participant};
 use crate::atomic_commit::two_phase::{Message, State};

@@ -8,7 +8,7 @@ use splitbrain_base::lang::{LocalizedText, StaticText};
 use splitbrain_base::localized;
 use splitbrain_base::prose::joined;
 use splitbrain_presentation::remark::RemarkKind::Outcome;
-use splitbrain_presentation::ring_report::{Report, Subject};
+use splitbrain_presentation::topics::ring_report::{Report, Subject};
 use splitbrain_sim::protocol::NodeId;
 
 use crate::hash_ring::arcs::ArcSet;

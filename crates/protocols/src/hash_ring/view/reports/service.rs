@@ -5,7 +5,7 @@ use std::rc::Rc;
 use splitbrain_base::lang::LocalizedText;
 use splitbrain_base::localized;
 use splitbrain_presentation::remark::RemarkKind::{Loss, Outcome};
-use splitbrain_presentation::ring_report::{Report, Subject};
+use splitbrain_presentation::topics::ring_report::{Report, Subject};
 use splitbrain_sim::protocol::NodeId;
 
 use crate::hash_ring::arcs::ArcSet;

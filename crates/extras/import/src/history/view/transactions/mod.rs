@@ -10,7 +10,7 @@ use splitbrain_judge::transactions::read_uncommitted::decide_read_uncommitted;
 use splitbrain_judge::transactions::transaction::{Access, Transaction};
 use splitbrain_judge::transactions::verdict::{Dependency, Reason, Violation};
 use splitbrain_judge::transactions::{Level as Isolation, Options, check_levels};
-use splitbrain_presentation::lanes::transaction_text::Explainer;
+use splitbrain_presentation::events::lanes::transaction_text::Explainer;
 use splitbrain_presentation::localized;
 
 use crate::history::read::{History, HistoryError};

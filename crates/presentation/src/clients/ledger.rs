@@ -1,0 +1,142 @@
+//! The ledger of requests: what has become of each one. It is built from request and reply events
+//! alone, so it is whole even where the history for linearizability is not.
+
+use splitbrain_judge::session::Access;
+use splitbrain_sim::protocol::NodeId;
+use splitbrain_sim::time::Time;
+
+use crate::events::lanes::At;
+
+/// What a request's node knows of it at a moment.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Fate {
+    Waiting {
+        is_retried: bool,
+    },
+    Answered {
+        at: Time,
+        is_retried: bool,
+    },
+    /// Its node was down, or crashed before the answer.
+    Dropped,
+}
+
+/// A request that a node has taken.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Request {
+    pub node: NodeId,
+    pub asked: At,
+    /// Its read or write, once a client node has begun that. With the answer, it has the result.
+    pub access: Option<Access>,
+    /// The unit of work that it began, by which its answer is recognized.
+    work: Option<String>,
+    /// The kind of the first message that was sent for it, with the event that sent it.
+    pub first_sent: Option<(u8, u32)>,
+    /// The first event in which a client sent that kind again.
+    retried: Option<u32>,
+    /// The event that ended it, and whether that answered it.
+    pub end: Option<(At, bool)>,
+}
+
+impl Request {
+    /// The event that answered it.
+    pub fn answered(&self) -> Option<At> {
+        self.end.and_then(|(at, is_answered)| is_answered.then_some(at))
+    }
+
+    /// Whether its node was down when it was asked, so that it ended at once without an answer.
+    pub(crate) fn was_node_down(&self) -> bool {
+        matches!(self.end, Some((at, false)) if at == self.asked)
+    }
+
+    /// Its fate after so many events.
+    pub fn fate(&self, applied: u32) -> Fate {
+        let is_retried = self.retried.is_some_and(|event| event < applied);
+        match self.end.filter(|(at, _)| at.event < applied) {
+            Some((at, true)) => Fate::Answered { at: at.time, is_retried },
+            Some((_, false)) => Fate::Dropped,
+            None => Fate::Waiting { is_retried },
+        }
+    }
+}
+
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub struct Ledger {
+    /// In the order in which they were taken.
+    pub requests: Vec<Request>,
+    /// The indices of those that have not ended.
+    open: Vec<usize>,
+}
+
+impl Ledger {
+    /// The fate of the request on which a node works after so many events, or else of its last.
+    pub(crate) fn latest_fate(&self, node: NodeId, applied: u32) -> Option<Fate> {
+        let taken = self.requests.partition_point(|request| request.asked.event < applied);
+        let mut latest = None;
+        for request in self.requests[..taken].iter().rev().filter(|it| it.node == node) {
+            let fate = request.fate(applied);
+            if !matches!(fate, Fate::Waiting { .. }) {
+                return latest.or(Some(fate));
+            }
+            // Those that came later are queued behind it.
+            latest = Some(fate);
+        }
+        latest
+    }
+
+    pub(crate) fn begin(&mut self, node: NodeId, asked: At, work: Option<String>) {
+        self.open.push(self.requests.len());
+        let (access, first_sent, retried, end) = (None, None, None, None);
+        self.requests.push(Request { node, asked, access, work, first_sent, retried, end });
+    }
+
+    /// Records the read or write of a client's oldest request. A client that has none has made a
+    /// request of its own.
+    pub(crate) fn set_access(&mut self, client: NodeId, at: At, access: Access) {
+        let position = self.oldest_open(client, None).unwrap_or(self.open.len());
+        if position == self.open.len() {
+            self.begin(client, at, None);
+        }
+        self.requests[self.open[position]].access = Some(access);
+    }
+
+    /// Records a message that a client sends while it has a request.
+    pub(crate) fn send(&mut self, client: NodeId, kind: u8, event: u32) {
+        let Some(position) = self.oldest_open(client, None) else { return };
+        let request = &mut self.requests[self.open[position]];
+        let (first_kind, first_event) = *request.first_sent.get_or_insert((kind, event));
+        if kind == first_kind && event > first_event {
+            request.retried.get_or_insert(event);
+        }
+    }
+
+    /// Ends the request of a unit of work, or else the node's oldest. Returns whether there was
+    /// one.
+    pub(crate) fn end(&mut self, node: NodeId, work: Option<&str>, end: (At, bool)) -> bool {
+        let Some(position) = self.oldest_open(node, work) else { return false };
+        self.requests[self.open.remove(position)].end = Some(end);
+        true
+    }
+
+    fn oldest_open(&self, node: NodeId, work: Option<&str>) -> Option<usize> {
+        self.open.iter().position(|index| {
+            let request = &self.requests[*index];
+            let is_other_work = work.zip(request.work.as_deref()).is_some_and(|(a, b)| a != b);
+            request.node == node && !is_other_work
+        })
+    }
+
+    /// Keeps what happened in the first `count` events.
+    pub(crate) fn truncate(&mut self, count: u32) {
+        self.requests.truncate(self.requests.partition_point(|it| it.asked.event < count));
+        self.open.clear();
+        for (index, request) in self.requests.iter_mut().enumerate() {
+            request.first_sent.take_if(|(_, event)| *event >= count);
+            request.retried.take_if(|event| *event >= count);
+            request.end.take_if(|(at, _)| at.event >= count);
+            if request.end.is_none() {
+                self.open.push(index);
+            }
+        }
+    }
+}
