@@ -44,13 +44,21 @@
 //! To search every schedule instead of playing one, use [`catalog::model_check()`].
 
 pub use splitbrain_base::lang;
-pub use splitbrain_catalog as catalog;
+pub use splitbrain_check as check;
 pub use splitbrain_experiment as experiment;
+pub use splitbrain_experiment_runs as experiment_runs;
 pub use splitbrain_judge as judge;
+pub use splitbrain_narration as narration;
 pub use splitbrain_placement as placement;
 pub use splitbrain_protocols as protocols;
 pub use splitbrain_script as script;
 pub use splitbrain_sim as sim;
+
+/// The built-in protocols, and the ways from a scenario to its run or its model check.
+pub mod catalog {
+    pub use splitbrain_catalog::*;
+    pub use splitbrain_check::model_check;
+}
 
 /// The model checker, and reference models for it.
 pub mod explorer {

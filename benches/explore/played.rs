@@ -3,9 +3,10 @@
 //! `tests/wasm`, in a browser.
 
 use splitbrain::catalog;
+use splitbrain::check::search_violation;
+use splitbrain::check::violation_search::SearchScope;
 use splitbrain::explorer::budget::Budget;
 use splitbrain::explorer::settings::{BLOCK, SearchStatus, Settings};
-use splitbrain::presentation::violation_search::SearchScope;
 use splitbrain::scenario::link;
 
 const STATES: u64 = 1_000_000;
@@ -52,8 +53,7 @@ pub fn measure(now_ms: impl Fn() -> f64) -> Vec<Searched> {
         let scope = SearchScope { events: 0, budget, wanted: None };
         let settings = Settings { states_max: STATES, ..Settings::default() };
         let began = now_ms();
-        let mut search =
-            catalog::search_violation(&decoded.scenario, scope, settings).expect(payload);
+        let mut search = search_violation(&decoded.scenario, scope, settings).expect(payload);
         while search.status() == SearchStatus::Running {
             search.advance(BLOCK, 1);
         }

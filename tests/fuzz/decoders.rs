@@ -5,6 +5,7 @@ use std::rc::Rc;
 
 use splitbrain_base::lang::Lang;
 use splitbrain_catalog::{self as catalog, PROTOCOLS, own_scripts};
+use splitbrain_check::search_job::{Budget, SearchReport, SearchRequest};
 use splitbrain_import::history::read as imported_history;
 use splitbrain_import::history::view::{Choices, ImportedHistory, request};
 use splitbrain_import::trace::read::search::search;
@@ -12,7 +13,6 @@ use splitbrain_import::trace::read::{self as imported_trace, Source, Trace, View
 use splitbrain_import::trace::view::ImportedTracePlayer;
 use splitbrain_placement::node_list;
 use splitbrain_presentation::player::{Moment, Player};
-use splitbrain_presentation::search_job::{Budget, SearchReport, SearchRequest};
 use splitbrain_scenario::file::{self, faults};
 use splitbrain_scenario::link::{self, compressed};
 use splitbrain_scenario::validate::ValidScenario;

@@ -3,11 +3,11 @@
 use std::fs;
 
 use splitbrain_catalog::{self as catalog, PROTOCOLS, own_scripts};
-use splitbrain_import::history::view::{Choices, request};
-use splitbrain_import::trace::read::{self as imported_trace, Rule, Source, TraceLink};
-use splitbrain_presentation::search_job::{
+use splitbrain_check::search_job::{
     Budget, Escape, Limits, Outcome, SearchReport, SearchRequest, SearchTask, Share,
 };
+use splitbrain_import::history::view::{Choices, request};
+use splitbrain_import::trace::read::{self as imported_trace, Rule, Source, TraceLink};
 use splitbrain_runner::Recording;
 use splitbrain_scenario::address::payload_of;
 use splitbrain_scenario::file;

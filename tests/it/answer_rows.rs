@@ -10,15 +10,15 @@ mod thorough {
     use splitbrain::sim::fault::{Fault, TimedFault};
     use splitbrain::sim::time::Time;
     use splitbrain_base::lang::Lang;
+    use splitbrain_narration::answer::{Answer, Emphasis, Row};
+    use splitbrain_narration::noticed::noticed_violation;
+    use splitbrain_narration::requests::client_requests;
+    use splitbrain_narration::story::availability::Probe;
+    use splitbrain_narration::story::telling::Told;
     use splitbrain_presentation::events::lanes::Clients;
-    use splitbrain_presentation::narration::answer::{Answer, Emphasis, Row};
-    use splitbrain_presentation::narration::noticed::noticed_violation;
-    use splitbrain_presentation::narration::requests::client_requests;
     use splitbrain_presentation::player::Player;
     use splitbrain_presentation::remark::RemarkKind;
     use splitbrain_render::run::Run;
-    use splitbrain_render::story::availability::Probe;
-    use splitbrain_render::story::telling::Told;
     use splitbrain_scenario_testkit::runs;
     use splitbrain_testkit::chance::Chance;
 

@@ -10,18 +10,18 @@ mod thorough {
     use splitbrain::sim::protocol::NodeId;
     use splitbrain_base::lang::Lang;
     use splitbrain_judge::operation::Action;
+    use splitbrain_narration::answer::{RequestFate, fate};
+    use splitbrain_narration::counts::{Absence, Standing, Tally};
+    use splitbrain_narration::highlights::counts::tallies;
+    use splitbrain_narration::requests::client_requests;
+    use splitbrain_narration::story::availability::Probe;
+    use splitbrain_narration::story::telling::Told;
     use splitbrain_presentation::clients::ledger::Request;
-    use splitbrain_presentation::narration::answer::{RequestFate, fate};
-    use splitbrain_presentation::narration::counts::{Absence, Standing, Tally};
-    use splitbrain_presentation::narration::highlights::counts::tallies;
-    use splitbrain_presentation::narration::requests::client_requests;
     use splitbrain_presentation::notes::Note;
     use splitbrain_presentation::player::{
         EventCategory, MessageEnd, MessageView, Moment, Player, Status,
     };
     use splitbrain_render::run::Run;
-    use splitbrain_render::story::availability::Probe;
-    use splitbrain_render::story::telling::Told;
     use splitbrain_scenario_testkit::{generate, runs};
     use splitbrain_testkit::chance::Chance;
 

@@ -8,14 +8,12 @@ use splitbrain::sim::fault::{Fault, TimedFault};
 use splitbrain::sim::protocol::NodeId;
 use splitbrain::sim::time::Time;
 use splitbrain_base::lang::{Lang, LocalizedText};
+use splitbrain_narration::consequence::{Consequence, Difference, Observation, Observed};
+use splitbrain_narration::story::consequence::Rerun;
+use splitbrain_narration::story::telling::Told;
 use splitbrain_presentation::clients::history::ClientAct;
-use splitbrain_presentation::narration::consequence::{
-    Consequence, Difference, Observation, Observed,
-};
 use splitbrain_presentation::player::{Moment, Player, Verdict};
 use splitbrain_render::run::Run;
-use splitbrain_render::story::consequence::Rerun;
-use splitbrain_render::story::telling::Told;
 use splitbrain_scenario_testkit::{generate, runs};
 use splitbrain_testkit::chance::Chance;
 use splitbrain_testkit::snapshot::assert_snapshot;

@@ -91,9 +91,8 @@ fn the_narration_does_not_take_its_own_text_apart() {
     let mut wrong = Vec::new();
     for source in sources() {
         let module = module_of(&source);
-        let writes_notes = module.contains("::narration::")
+        let writes_notes = module.starts_with("crates/narration/src")
             || module.starts_with("crates/presentation/src::notes")
-            || module.starts_with("crates/render/src::story")
             || ["::remarks", "::refusals", "::view::text"].iter().any(|it| module.ends_with(it));
         if writes_notes && !READ_NOTES.iter().any(|it| module.ends_with(it)) {
             let code = source.code.split("#[cfg(test)]").next().unwrap_or_default();

@@ -6,18 +6,14 @@
 //! is loaded only for a scenario that names one of them.
 //!
 //! Start with [`built_in`] or [`decode_link`] to get a scenario, and [`play`] to run it.
-//! [`PROTOCOLS`] lists the protocols and [`entries`] their stories. [`model_check()`] searches for
-//! a violation.
+//! [`PROTOCOLS`] lists the protocols and [`entries`] their stories.
 
 pub mod chunks;
-pub mod experiments;
 pub mod growth;
 pub mod hints;
 pub mod lessons;
-mod rule_searches;
 pub mod sandboxes;
 pub mod scripts;
-mod searches;
 pub mod snapshots;
 
 use std::any::Any;
@@ -67,13 +63,6 @@ use splitbrain_scenario::{comparison, file, frozen, names, sandboxes as successo
 use splitbrain_sim::params::{ParamError, Params};
 use splitbrain_sim::protocol::{Configured, StateValue};
 use splitbrain_sim::scheduler::SimulationConfig;
-
-pub use self::experiments::{
-    ExperimentDecoding, decode_experiment, experiment_of, measure_batch, measurement,
-    read_experiment, run_batch, validate_experiment, variables,
-};
-pub use self::rule_searches::rule_search;
-pub use self::searches::{model_check, search_violation};
 
 /// A visitor that [`for_each_protocol`] calls with each protocol's concrete type, for instance to
 /// run a generic test.

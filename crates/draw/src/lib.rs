@@ -22,7 +22,6 @@ pub mod labels;
 pub mod lanes;
 pub mod logs;
 pub mod memo;
-pub mod plots;
 pub mod ring;
 pub mod ring_labels;
 pub mod ring_shares;

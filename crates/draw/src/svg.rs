@@ -211,7 +211,7 @@ pub(crate) fn moving_class(cluster: &ClusterInfo) -> Classes {
 }
 
 /// Whether the key presses the focused element, as Enter and Space do.
-pub(crate) fn is_press(event: &KeyboardEvent) -> bool {
+pub fn is_press(event: &KeyboardEvent) -> bool {
     let pressed = matches!(event.key().as_str(), "Enter" | " ");
     if pressed {
         event.prevent_default();

@@ -26,7 +26,7 @@ impl Label {
         Label::in_font(text, at, anchor, Font::system(font_px))
     }
 
-    pub(crate) fn in_font(text: &str, at: Point, anchor: Anchor, font: Font) -> Label {
+    pub fn in_font(text: &str, at: Point, anchor: Anchor, font: Font) -> Label {
         let width = font.width(text);
         let left = match anchor {
             Anchor::Start => at.x,

@@ -1,9 +1,9 @@
 //! Computes the geometry of drawings, with pure functions from data and a size to positions in
 //! pixels. This file has the types that all drawings share: [`Point`], [`Size`] and [`Rect`].
 //!
-//! Start with [`diagram::draw`] for the space-time diagram, [`ring::RingMap`] for the hash ring,
-//! and [`plots`] for the plots of experiments. The cluster's picture and the sequence diagram have
-//! crates of their own, `splitbrain-stage` and `splitbrain-timeline`.
+//! Start with [`diagram::draw`] for the space-time diagram, and [`ring::RingMap`] for the hash
+//! ring. The cluster's picture and the sequence diagram have crates of their own,
+//! `splitbrain-stage` and `splitbrain-timeline`.
 //!
 //! Transcendental functions come from `libm`. Those of `std` differ between platforms in the last
 //! bit, and a picture must have the same bytes natively and in WebAssembly.
@@ -16,14 +16,12 @@ pub mod diagram;
 pub mod drag_preview;
 pub mod font;
 pub mod grid;
-pub mod history;
 pub mod label_placer;
 pub mod lane_bars;
-mod lane_crowd;
+pub mod lane_crowd;
 mod lane_order;
 pub mod lane_overlay;
 pub mod message_hue;
-pub mod plots;
 pub mod ring;
 pub mod side_row;
 

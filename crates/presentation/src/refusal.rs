@@ -62,7 +62,7 @@ pub struct Refusal {
     /// The act in about three words, if it has more.
     pub(crate) brief: Option<StaticText>,
     /// Whether the node only waits, and so decides nothing.
-    pub(crate) is_wait: bool,
+    pub is_wait: bool,
     /// The remark on the same note, which says less.
     pub replaces: Option<Remark>,
 }
@@ -126,7 +126,7 @@ impl Refusal {
     }
 
     /// The act and its reason.
-    pub(crate) fn with_reason(&self) -> LocalizedText {
+    pub fn with_reason(&self) -> LocalizedText {
         // Chinese has a space before a name or a number.
         let space = if self.reason.zh.starts_with(|it: char| it.is_ascii()) { " " } else { "" };
         localized!("{}, because {}", "{}，因为{space}{}", self.act, self.reason)

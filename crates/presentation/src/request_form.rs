@@ -201,7 +201,7 @@ const BRIEF_LETTERS_MAX: usize = 20;
 
 /// A request in a few words, such as `propose “blue”`, and whether these say all. A long one, and
 /// one about its node, has only its verb, and its only field or its only number.
-pub(crate) fn briefly(forms: &[RequestForm], request: RequestText, lang: Lang) -> (String, bool) {
+pub fn briefly(forms: &[RequestForm], request: RequestText, lang: Lang) -> (String, bool) {
     let (form, entries) = read(forms, request);
     let words = filled(form.sentence.get(lang), &form, &entries, "", lang);
     if form.requester == Requester::Client && words.trim().chars().count() <= BRIEF_LETTERS_MAX {

@@ -1,12 +1,12 @@
 //! The frames of a self-playing SVG, and how long each stays.
 
 use splitbrain_draw::figure::player::Frame;
+use splitbrain_narration::story::figure_notes::{self, Reading, reading_at};
 use splitbrain_presentation::notes::reading;
 use splitbrain_presentation::player::{Moment, Player, moment_at};
 use splitbrain_sim::time::Time;
 
 use crate::player::Playing;
-use crate::story::figure_notes::{self, Reading, reading_at};
 
 /// Each frame adds up to a kilobyte to the compressed file.
 const FRAMES_MAX: usize = 96;

@@ -18,6 +18,5 @@ pub mod plot;
 pub mod rows;
 pub mod run;
 pub mod still;
-pub mod story;
 pub mod trace;
 pub mod words;

@@ -4,13 +4,12 @@ use std::ops::Range;
 
 use splitbrain_base::lang::Lang;
 use splitbrain_layout::font::Font;
+use splitbrain_narration::Narration;
+use splitbrain_narration::story::cues::notes_on_side;
 use splitbrain_presentation::export::mermaid;
 use splitbrain_presentation::export::mermaid::Prose;
-use splitbrain_presentation::narration::Narration;
 use splitbrain_presentation::player::Player;
 use splitbrain_scenario::scenario::Scenario;
-
-use crate::story::cues::notes_on_side;
 
 /// Mermaid's defaults: the font of a note, and the least distance of two participants in px.
 const FONT: Font = Font::regular(16.0);

@@ -7,6 +7,9 @@ use splitbrain_code::link as test_link;
 use splitbrain_experiment::link::{is_experiment, with_pairs};
 use splitbrain_experiment::one_run;
 use splitbrain_experiment::valid::ValidExperiment;
+use splitbrain_experiment_runs::{
+    Repetition, asks_for_experiment, read_experiment, repeat, resolve_roles,
+};
 use splitbrain_import::SCRIPT_EXTENSION;
 use splitbrain_import::trace::read::{self as trace, TraceLink};
 use splitbrain_scenario::address::payload_of;
@@ -15,7 +18,7 @@ use splitbrain_scenario::link::{self, Decoded};
 use splitbrain_scenario::text::EXTENSION;
 use splitbrain_scenario::typed;
 use splitbrain_scenario::validate::ValidScenario;
-use splitbrain_steps::{Example, Repetition, Source, asks_for_experiment, repeat};
+use splitbrain_steps::{Example, Source};
 
 use crate::destination::{Destination, MODEL_CHECK, example_name, gallery_section};
 use crate::input::{InputKind, classify};
@@ -73,11 +76,11 @@ fn read_link(link: &str) -> Result<Opened, String> {
             Ok(Opened::Trace(Box::new(link), Box::new(options)))
         }
         Destination::Experiment if is_experiment(link) => {
-            catalog::read_experiment(link).map(Opened::Experiment).map_err(text)
+            read_experiment(link).map(Opened::Experiment).map_err(text)
         }
         Destination::Experiment => {
             let (scenario, aimed) = one_run::read(link, &catalog::protocols()).map_err(text)?;
-            catalog::experiments::resolve_roles(scenario, &aimed).map(run).map_err(text)
+            resolve_roles(scenario, &aimed).map(run).map_err(text)
         }
         Destination::Run if payload == MODEL_CHECK || gallery_section(&payload).is_some() => {
             Ok(Opened::Page)

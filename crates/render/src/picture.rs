@@ -3,7 +3,7 @@
 use splitbrain_base::lang::Lang;
 use splitbrain_draw::figure::Drawings;
 use splitbrain_experiment::valid::ValidExperiment;
-use splitbrain_presentation::narration::Narration;
+use splitbrain_narration::Narration;
 use splitbrain_presentation::player::{Player, moment_at};
 use splitbrain_presentation::text::writer_names::named_note;
 use splitbrain_scenario::link::comments::without_comments;

@@ -6,10 +6,14 @@ use splitbrain_draw::figure::player::{self as drawn, Frame, PlayerFigure, SavedP
 use splitbrain_draw::figure::{Drawings, FigureKind};
 use splitbrain_layout::Size;
 use splitbrain_layout::font::Font;
+use splitbrain_narration::Narration;
+use splitbrain_narration::answer::Answer;
+use splitbrain_narration::story::cues::{
+    is_told_by_timeline, notes_on_side, scenes_on_side, with_answers,
+};
+use splitbrain_narration::story::{figure_notes, telling_moment};
 use splitbrain_presentation::cluster::hidden::{Hidden, Sign};
 use splitbrain_presentation::events::lanes::Clients;
-use splitbrain_presentation::narration::Narration;
-use splitbrain_presentation::narration::answer::Answer;
 use splitbrain_presentation::player::{Moment, Player, moment_at};
 use splitbrain_presentation::text::words::property_name;
 use splitbrain_presentation::text::writer_names::named_note;
@@ -22,8 +26,6 @@ use splitbrain_timeline::axis::Axis;
 use crate::display::DisplayOptions;
 use crate::options::Options;
 use crate::picture::Picture;
-use crate::story::cues::{is_told_by_timeline, notes_on_side, scenes_on_side, with_answers};
-use crate::story::{figure_notes, telling_moment};
 use crate::words::{Setting, rules_off, side_title};
 use crate::{animation, rows};
 

@@ -2,13 +2,13 @@
 
 use splitbrain_base::lang::LocalizedText;
 use splitbrain_base::text;
-use splitbrain_draw::plots::PlotFigure;
 use splitbrain_experiment::findings::{companions, notes};
 use splitbrain_experiment::plot::{PlotData, PlotKind};
 use splitbrain_experiment::statistics::Statistic;
 use splitbrain_experiment::summary::Summary;
 use splitbrain_experiment::table::Table;
 use splitbrain_experiment::valid::ValidExperiment;
+use splitbrain_plots::PlotFigure;
 use splitbrain_presentation::measures::{Measure, Unit};
 use splitbrain_scenario::link::comments::without_comments;
 use splitbrain_sim::time::Time;

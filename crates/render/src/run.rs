@@ -4,19 +4,19 @@ use std::cell::{OnceCell, RefCell};
 use std::rc::Rc;
 
 use splitbrain_catalog as catalog;
+use splitbrain_narration::Narration;
+use splitbrain_narration::answer::Answer;
+use splitbrain_narration::story::explanation::EXPLAIN;
+use splitbrain_narration::story::resting_time;
+use splitbrain_narration::story::subject::{Subject, ToldRun};
+use splitbrain_narration::story::telling::{Narrator, Told};
 use splitbrain_presentation::comparison::{self, Played};
-use splitbrain_presentation::narration::Narration;
-use splitbrain_presentation::narration::answer::Answer;
 use splitbrain_scenario::link::{self, Comparison, Provenance};
 use splitbrain_scenario::scenario::{ENGINE_EPOCH, Scenario};
 use splitbrain_scenario::validate::ValidScenario;
 use splitbrain_sim::time::Time;
 
 use crate::open::text;
-use crate::story::explanation::EXPLAIN;
-use crate::story::resting_time;
-use crate::story::subject::{Subject, ToldRun};
-use crate::story::telling::{Narrator, Told};
 
 pub struct Run {
     pub scenario: ValidScenario,

@@ -4,8 +4,10 @@ use splitbrain_base::lang::Lang;
 use splitbrain_base::text;
 use splitbrain_draw::figure::{Drawings, Figure, FigureKind, sides};
 use splitbrain_draw::timeline::image::{early_end, has_rows};
+use splitbrain_narration::Narration;
+use splitbrain_narration::story::cues::{key_time, notes_on_side, scenes_on_side};
+use splitbrain_narration::story::last_fault::time_with_fault;
 use splitbrain_presentation::cluster::grid::GridChoice;
-use splitbrain_presentation::narration::Narration;
 use splitbrain_presentation::notes::Note;
 use splitbrain_presentation::notes::scene::Scene;
 use splitbrain_presentation::player::{Moment, moment_at};
@@ -16,8 +18,6 @@ use splitbrain_timeline::axis::{Axis, LANES_MAX, lanes_fit};
 use crate::options::{Options, View};
 use crate::picture::Picture;
 use crate::player::Side;
-use crate::story::cues::{key_time, notes_on_side, scenes_on_side};
-use crate::story::last_fault::time_with_fault;
 use crate::words::{Setting, rules_off, side_title};
 
 /// The most rows of arrows in the image of a run without notes.

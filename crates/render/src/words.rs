@@ -3,10 +3,9 @@
 use splitbrain_base::lang::Lang;
 use splitbrain_base::{text, words};
 use splitbrain_catalog::scripts::SCRIPTS;
+use splitbrain_narration::story::cues::is_unmentioned;
 use splitbrain_presentation::player::{ClusterInfo, ParamText, Player};
 use splitbrain_scenario::scenario::Scenario;
-
-use crate::story::cues::is_unmentioned;
 
 /// The id of the protocol of scripts.
 const OWN: &str = "own";

@@ -32,7 +32,7 @@ pub struct Source<'a> {
 
 impl Source<'_> {
     /// Whether `until` is set. Otherwise the run goes on until it settles.
-    pub(crate) fn fixes_length(&self, header: &Header) -> bool {
+    pub fn fixes_length(&self, header: &Header) -> bool {
         header.settings.iter().any(|(key, _)| key.is("until"))
             || self.pairs().any(|(key, _)| key == "until")
     }

@@ -37,7 +37,7 @@ pub(crate) fn advice(start: &Start, steps: &[ParsedStep]) -> Option<LocalizedTex
 }
 
 /// The node of a wait such as `S1 leads` or `S1 is the leader`.
-pub(crate) fn awaited_leader<'a>(awaited: &Awaited<'a>) -> Option<Word<'a>> {
+pub fn awaited_leader<'a>(awaited: &Awaited<'a>) -> Option<Word<'a>> {
     let [name] = awaited.nodes[..] else { return None };
     let state = awaited.what.and_then(state_named);
     let is_state = state.is_some_and(|state| state == ["leader"] || state == ["primary"]);

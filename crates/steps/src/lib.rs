@@ -4,14 +4,12 @@
 //! Start with [`resolve`], which simulates the steps once to turn them into the timed requests and
 //! faults of an ordinary scenario. [`print()`] does the reverse. [`amend()`] updates a text after
 //! its run was edited, and [`vocabulary()`] lists the names that steps can use.
-//! [`repeat`] carries the steps over to runs with other seeds.
 
 #![warn(clippy::disallowed_macros, clippy::disallowed_types)]
 
 mod amend;
 mod base;
 mod examples;
-mod experiment;
 mod input;
 mod leading;
 mod names;
@@ -29,7 +27,9 @@ mod writer_names;
 pub use crate::amend::amend;
 pub use crate::base::{Source, absent, base};
 pub use crate::examples::{EXAMPLES, Example};
-pub use crate::experiment::{Repetition, asks_for_experiment, repeat};
+pub use crate::input::Input;
+pub use crate::leading::awaited_leader;
+pub use crate::names::{Casting, Role, invalid};
 pub use crate::print::print;
 pub use crate::resolved::{Failure, Resolved, TimedStep, resolve};
 pub use crate::vocabulary::{Request, Setting, Term, Vocabulary, vocabulary};

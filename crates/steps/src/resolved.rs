@@ -43,8 +43,8 @@ pub struct Resolved {
     pub predictions: usize,
     pub expects_predictions: Vec<u32>,
     /// Each input with the line of its step, or 0 if it is from the first line.
-    pub(crate) origins: Vec<(Input, u32)>,
-    pub(crate) castings: Vec<Casting>,
+    pub origins: Vec<(Input, u32)>,
+    pub castings: Vec<Casting>,
 }
 
 impl Resolved {

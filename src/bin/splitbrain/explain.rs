@@ -5,10 +5,10 @@ use std::io::Write;
 use splitbrain::scenario::json::Json;
 use splitbrain::sim::time::Time;
 use splitbrain_base::lang::LocalizedText;
-use splitbrain_presentation::narration::ViolationStory;
+use splitbrain_narration::ViolationStory;
+use splitbrain_narration::story::telling::Told;
 use splitbrain_presentation::notes::Note;
 use splitbrain_render::run::Run;
-use splitbrain_render::story::telling::Told;
 
 use crate::error::CliError;
 use crate::output::json_line;

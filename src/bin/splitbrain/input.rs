@@ -8,8 +8,9 @@ use std::path::Path;
 use splitbrain::catalog::growth::grown_to_inputs;
 use splitbrain::catalog::hints::with_hint;
 use splitbrain::catalog::{self, PROTOCOLS, own_scripts};
+use splitbrain::check::model_check::details::Caution;
 use splitbrain::experiment::valid::ValidExperiment;
-use splitbrain::presentation::model_check::details::Caution;
+use splitbrain::experiment_runs::read_experiment;
 use splitbrain::scenario::imported_trace::TRACE_BYTES_MAX;
 use splitbrain::scenario::link::error::{LinkError, LinkErrorKind};
 use splitbrain::scenario::link::syntax::print_time;
@@ -18,13 +19,13 @@ use splitbrain::scenario::validate::ValidScenario;
 use splitbrain::scenario::{file, typed};
 use splitbrain::sim::time::Time;
 use splitbrain_code::link::is_test;
+use splitbrain_experiment_runs::asks_for_experiment;
 use splitbrain_import::{InvalidText, binary_kind, decode, decode_text};
 use splitbrain_render::destination::Destination;
 use splitbrain_render::display::without_query;
 use splitbrain_render::input::{InputKind, classify_decoded};
 use splitbrain_render::open::{fixes_length, has_run_extension};
 use splitbrain_servers::link as servers_link;
-use splitbrain_steps::asks_for_experiment;
 
 use crate::constants::Constants;
 use crate::error::{CliError, file_error, invalid};
@@ -259,7 +260,7 @@ impl<'a> RawInput<'a> {
         match Destination::of(text) {
             Destination::Trace => Ok(Input::Trace(Box::new(TraceInput::decode(text)?))),
             Destination::Experiment => {
-                catalog::read_experiment(text).map(Input::Experiment).map_err(invalid)
+                read_experiment(text).map(Input::Experiment).map_err(invalid)
             }
             Destination::Code if is_test(text) && !self.looks_like_missing_file() => {
                 Err(misplaced_link(text))

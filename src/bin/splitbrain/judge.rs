@@ -10,12 +10,12 @@ use clap::Args;
 use clap::builder::{PossibleValue, PossibleValuesParser, TypedValueParser};
 use indicatif::HumanCount;
 use serde_json::json;
+use splitbrain::check::model_check::details::Caution;
 use splitbrain::presentation::imported_history::judging::{Judging, Watch};
 use splitbrain::presentation::imported_history::limits::{Cause, Limits};
 use splitbrain::presentation::imported_history::model::Model;
 use splitbrain::presentation::imported_history::verdicts::{Stage, Verdicts};
 use splitbrain::presentation::imported_history::{Choices, ImportedHistory, Status};
-use splitbrain::presentation::model_check::details::Caution;
 use splitbrain::scenario::imported_history::{
     self, Field, FileReader, Files, Form, Format, HISTORY_BYTES_MAX, HistoryError, Keys, Options,
     Order, Outcomes, Recording, parse_function,

@@ -4,19 +4,20 @@ use std::time::{Duration, Instant};
 
 use indicatif::{HumanBytes, HumanCount};
 use splitbrain::catalog::{self, PROTOCOLS, own_scripts};
+use splitbrain::check::model_check::assumptions::typed_budget;
+use splitbrain::check::model_check::counterexample::Counterexample;
+use splitbrain::check::model_check::details::{Caution, Explanation};
+use splitbrain::check::model_check::report::{
+    CheckReport, Expectation, Method, PropertyResult, RuleSearch, Unchecked, Verdict,
+};
+use splitbrain::check::model_check::verdict_line::Overall;
+use splitbrain::check::model_check::{Activity, ModelCheck, words};
+use splitbrain::check::rule_search;
+use splitbrain::check::violation_search::SearchScope;
 use splitbrain::explorer::Budget;
 use splitbrain::explorer::settings::{BLOCK, Counts, Settings};
 use splitbrain::lang::Lang;
-use splitbrain::presentation::model_check::assumptions::typed_budget;
-use splitbrain::presentation::model_check::counterexample::Counterexample;
-use splitbrain::presentation::model_check::details::{Caution, Explanation};
-use splitbrain::presentation::model_check::report::{
-    CheckReport, Expectation, Method, PropertyResult, RuleSearch, Unchecked, Verdict,
-};
-use splitbrain::presentation::model_check::verdict_line::Overall;
-use splitbrain::presentation::model_check::{Activity, ModelCheck, words};
 use splitbrain::presentation::script::warning::RuleOff;
-use splitbrain::presentation::violation_search::SearchScope;
 use splitbrain::scenario::link;
 use splitbrain::scenario::scenario::{Scenario, Story};
 use splitbrain::scenario::validate::ValidScenario;
@@ -148,7 +149,7 @@ fn unshown(rule: &RuleOff, scenario: &ValidScenario) -> Caution {
         title.en
     );
     if let Some(RuleSearch { link, budget, from_ms, states_max, .. }) =
-        catalog::rule_search(scenario.info(), rule)
+        rule_search(scenario.info(), rule)
     {
         text += &format!("; this search does: splitbrain explore '{link}'");
         text.extend((!budget.is_empty()).then(|| format!(" --budget {budget}")));

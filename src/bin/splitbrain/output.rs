@@ -5,7 +5,7 @@ use std::io::{self, BufWriter, ErrorKind, Stdout, Write};
 use std::path::{Path, PathBuf};
 
 use serde::Serialize;
-use splitbrain::presentation::model_check::details::Caution;
+use splitbrain::check::model_check::details::Caution;
 
 use crate::error::CliError;
 use crate::printable::{printable, printable_text};

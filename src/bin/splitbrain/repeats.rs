@@ -6,7 +6,7 @@ use std::ffi::OsString;
 use std::sync::LazyLock;
 
 use clap::{Arg, ArgAction, ArgMatches, Command};
-use splitbrain::presentation::model_check::details::Caution;
+use splitbrain::check::model_check::details::Caution;
 
 use crate::{args, warnings};
 

@@ -4,10 +4,10 @@ use std::io::Write;
 
 use clap::Args;
 use splitbrain::catalog;
+use splitbrain::check::model_check::details::Caution;
 use splitbrain::experiment::findings::notes_of_run;
 use splitbrain::lang::Lang;
 use splitbrain::presentation::comparison::{self, Played};
-use splitbrain::presentation::model_check::details::Caution;
 use splitbrain::presentation::player::Player;
 use splitbrain::presentation::verdict::run_verdict::{Gap, NotChecked, RunVerdict};
 use splitbrain::scenario::link::Decoded;

@@ -3,13 +3,14 @@
 use std::path::Path;
 
 use splitbrain::catalog::PROTOCOLS;
+use splitbrain::check::model_check::details::Caution;
 use splitbrain::lang::LocalizedText;
-use splitbrain::presentation::model_check::details::Caution;
 use splitbrain::scenario::link::{self, Decoded};
 use splitbrain::scenario::settings::settings_between;
 use splitbrain::scenario::text;
 use splitbrain::scenario::text::{BYTES_MAX, Diagnostic};
-use splitbrain_steps::{Resolved, Source, asks_for_experiment};
+use splitbrain_experiment_runs::asks_for_experiment;
+use splitbrain_steps::{Resolved, Source};
 
 use crate::error::{CliError, invalid};
 use crate::input::{label, read_text};
@@ -94,7 +95,8 @@ impl TextScenario<'_> {
 /// Returns the link of the experiment that repeats the text in `file`, and prints its notes.
 pub fn repeat(file: &str, source: Source) -> Result<String, CliError> {
     let placed = |diagnostic| format!("{file}:{diagnostic}");
-    let repetition = splitbrain_steps::repeat(source).map_err(|error| invalid(placed(error)))?;
+    let repetition =
+        splitbrain_experiment_runs::repeat(source).map_err(|error| invalid(placed(error)))?;
     repetition.notes.into_iter().map(placed).for_each(note);
     Ok(repetition.link)
 }

@@ -3,13 +3,13 @@
 use std::collections::BTreeMap;
 
 use serde::Serialize;
-use splitbrain::lang::Lang;
-use splitbrain::presentation::model_check::assumptions::{Assumption, budget_option};
-use splitbrain::presentation::model_check::counterexample::{Change, Counterexample};
-use splitbrain::presentation::model_check::details::{Caution, Explanation, Growth};
-use splitbrain::presentation::model_check::report::{
+use splitbrain::check::model_check::assumptions::{Assumption, budget_option};
+use splitbrain::check::model_check::counterexample::{Change, Counterexample};
+use splitbrain::check::model_check::details::{Caution, Explanation, Growth};
+use splitbrain::check::model_check::report::{
     Bounds, Expectation, Method, PropertyResult, Unchecked, Verdict,
 };
+use splitbrain::lang::Lang;
 
 use crate::model_check::Findings;
 

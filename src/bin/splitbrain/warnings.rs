@@ -2,10 +2,10 @@
 
 use splitbrain::catalog;
 use splitbrain::catalog::own_scripts;
+use splitbrain::check::model_check::details::Caution;
 use splitbrain::lang::LocalizedText;
 use splitbrain::presentation::cluster::cluster_info::ClusterInfo;
 use splitbrain::presentation::comparison::Played;
-use splitbrain::presentation::model_check::details::Caution;
 use splitbrain::presentation::protocol_view::ProtocolView;
 use splitbrain::presentation::text::scripted;
 use splitbrain::scenario::constants::key;

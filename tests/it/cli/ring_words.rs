@@ -1,6 +1,6 @@
 //! What the timeline, the ending and the warnings say of a hash ring.
 
-use splitbrain_presentation::narration::ending::Ending;
+use splitbrain_narration::ending::Ending;
 use splitbrain_scenario_testkit::runs;
 
 use crate::cli::commands::splitbrain;
@@ -26,7 +26,7 @@ fn the_timeline_says_what_was_sent_returned_and_declared() {
 fn an_old_experiment_warns_only_if_it_places_by_modulo() {
     for (values, warns) in [("ring-modulo", true), ("ring-jump", false)] {
         let link = format!("ring?runs=1&vary=algo-{values}&measure=moved&e=3");
-        let experiment = splitbrain_catalog::read_experiment(&link).expect(&link);
+        let experiment = splitbrain_experiment_runs::read_experiment(&link).expect(&link);
         assert_eq!(experiment.notes().iter().any(|it| it.en.contains("engine 3")), warns);
         assert_eq!(experiment.link().ends_with("e=9"), warns);
     }

@@ -426,7 +426,7 @@ mod thorough {
     #[test]
     fn experiments_on_topics_keep_their_links_and_so_their_engine() {
         for text in read(Path::new(STORED_EPOCH_4), "topic-experiments.txt").lines() {
-            assert_eq!(splitbrain_catalog::read_experiment(text).expect(text).link(), text);
+            assert_eq!(splitbrain_experiment_runs::read_experiment(text).expect(text).link(), text);
         }
     }
 }

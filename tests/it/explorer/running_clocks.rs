@@ -1,10 +1,11 @@
 //! The search with running clocks finds the broken rules that need time to pass, and nothing in
 //! intact protocols.
 
-use splitbrain::catalog::{self, own_scripts};
+use splitbrain::catalog::own_scripts;
+use splitbrain::check::search_violation;
+use splitbrain::check::violation_search::{SearchScope, TimedFind};
 use splitbrain::explorer::budget::Budget;
 use splitbrain::explorer::settings::Settings;
-use splitbrain::presentation::violation_search::{SearchScope, TimedFind};
 use splitbrain::scenario::scenario::Scenario;
 use splitbrain::sim::time::Time;
 use splitbrain_scenario_testkit::runs::{finished, link_of, open, valid, violated};
@@ -18,7 +19,7 @@ pub const TIMED: &str = "timed ";
 
 fn found(scenario: &Scenario, budget: &str, events: u32) -> Option<TimedFind> {
     let scope = SearchScope { events, budget: Budget::parse(budget).expect(budget), wanted: None };
-    let search = catalog::search_violation(&valid(scenario), scope, Settings::default());
+    let search = search_violation(&valid(scenario), scope, Settings::default());
     let search = search.expect("a search");
     assert!(search.reads_clock());
     search.timed_counterexample()

@@ -4,11 +4,12 @@
 use std::io::Write;
 
 use splitbrain::catalog::{self, PROTOCOLS};
+use splitbrain::check::violation_search::{SearchScope, ViolationSearch};
+use splitbrain::check::{rule_search, search_violation};
 use splitbrain::explorer::budget::Budget;
 use splitbrain::explorer::exploration::Finding;
 use splitbrain::explorer::settings::{BLOCK, SearchStatus, Settings};
 use splitbrain::lang::Lang;
-use splitbrain::presentation::violation_search::{SearchScope, ViolationSearch};
 use splitbrain::sim::params::ParamKind;
 use splitbrain::sim::time::Time;
 use splitbrain_scenario_testkit::runs::{finished, link_of, open, valid, violated_in};
@@ -48,7 +49,7 @@ fn hunted_from(
         ..Settings::default()
     };
     let ground = SearchScope { events, budget, wanted: None };
-    let mut hunt = catalog::search_violation(&valid(&scenario), ground, settings).expect(payload);
+    let mut hunt = search_violation(&valid(&scenario), ground, settings).expect(payload);
     hunt.allow(budget.arbitrary).expect(payload);
     while hunt.status() == SearchStatus::Running {
         hunt.advance(BLOCK, 1);
@@ -336,9 +337,7 @@ fn each_row_is_offered_for_its_own_rule() {
         let scope = SearchScope { events: 0, budget: Budget::default(), wanted: None };
         let check = catalog::model_check(&scenario, scope, Settings::default()).expect(link);
         let rules = check.report().rules_off.iter();
-        Vec::from_iter(
-            rules.filter_map(|it| catalog::rule_search(scenario.info(), it)).map(|it| it.link),
-        )
+        Vec::from_iter(rules.filter_map(|it| rule_search(scenario.info(), it)).map(|it| it.link))
     };
     for link in ["paxos?promise=break", "paxos?adopt=ignore", "raft?vote=forget", "lock?clock=wall"]
     {
@@ -386,7 +385,7 @@ mod thorough {
             let budget = Budget::parse("lose=1,crash=1,timer=1").expect("a budget");
             let settings =
                 Settings { states_max: 3_000, stop_at_violation: true, ..Settings::default() };
-            let mut hunt = catalog::search_violation(
+            let mut hunt = search_violation(
                 &valid(&(info.plain)()),
                 SearchScope { events: 0, budget, wanted: None },
                 settings,

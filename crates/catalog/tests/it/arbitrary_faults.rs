@@ -2,12 +2,13 @@
 
 use serde_json::Value;
 use splitbrain_base::lang::Lang;
-use splitbrain_catalog::{self as catalog, PROTOCOLS};
+use splitbrain_catalog::PROTOCOLS;
+use splitbrain_check::model_check;
+use splitbrain_check::model_check::report::{CheckReport, Unchecked, Verdict};
+use splitbrain_check::violation_search::SearchScope;
 use splitbrain_explorer::budget::Budget;
 use splitbrain_explorer::settings::Settings;
-use splitbrain_presentation::model_check::report::{CheckReport, Unchecked, Verdict};
 use splitbrain_presentation::player::Player;
-use splitbrain_presentation::violation_search::SearchScope;
 use splitbrain_scenario::link::faults::print_fault;
 use splitbrain_scenario::scenario::Scenario;
 use splitbrain_scenario::{comparison, file, link};
@@ -123,7 +124,7 @@ fn check(payload: &str, budget: &str) -> (CheckReport, Vec<Scenario>) {
     let budget = Budget::parse(budget).expect(budget);
     let scope = SearchScope { events: 0, budget, wanted: None };
     let settings = Settings { states_max: 2_000, stop_at_violation: true, ..Settings::default() };
-    let mut check = catalog::model_check(&valid(&open(payload)), scope, settings).expect(payload);
+    let mut check = model_check(&valid(&open(payload)), scope, settings).expect(payload);
     check.allow(budget.arbitrary).expect("a small cluster");
     while check.activity().is_some() {
         check.advance(500, 1);

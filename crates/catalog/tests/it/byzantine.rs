@@ -3,8 +3,8 @@
 
 use splitbrain_base::lang::Lang;
 use splitbrain_catalog::PROTOCOLS;
+use splitbrain_narration::highlights::Highlights;
 use splitbrain_presentation::export::Format;
-use splitbrain_presentation::narration::highlights::Highlights;
 use splitbrain_presentation::player::{Moment, Player};
 use splitbrain_presentation::topics::logs::explanation::explain;
 use splitbrain_presentation::topics::logs::table::{CommitsAtCrashes, LogTable};

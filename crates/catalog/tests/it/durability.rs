@@ -3,6 +3,7 @@
 use serde_json::Value;
 use splitbrain_base::lang::Lang;
 use splitbrain_catalog as catalog;
+use splitbrain_experiment_runs::read_experiment;
 use splitbrain_presentation::measures::Measure;
 use splitbrain_presentation::player::Moment;
 use splitbrain_presentation::topics::durability::{ANNUAL_FAILURE_RATE, REPAIR_DAYS, Redundancy};
@@ -59,7 +60,7 @@ fn the_formulas_match_the_oracle_and_the_chapter() {
 #[test]
 fn an_experiment_states_the_prediction_only_where_the_model_applies() {
     let notes = |link: &str| -> String {
-        let experiment = catalog::read_experiment(link).expect(link);
+        let experiment = read_experiment(link).expect(link);
         experiment.notes().iter().map(|note| note.en.clone()).collect()
     };
     let story = catalog::experiment_story("disks.durability").expect("an experiment");
@@ -120,7 +121,7 @@ mod thorough {
             let link = format!(
                 "disks?k={k}&m={m}&{FAST}&until=3000&runs={runs}&measure=lost&chaos=wipe-2000-200"
             );
-            let experiment = catalog::read_experiment(&link).expect(&link);
+            let experiment = read_experiment(&link).expect(&link);
             let is_lost = |seed| {
                 let row = row_of(&experiment.scenario(0, seed), &[Measure::Lost]);
                 assert!(row.violated.iter().all(|name| name == "Durable"), "{link}: seed {seed}");

@@ -3,10 +3,10 @@
 
 use splitbrain_base::lang::Lang;
 use splitbrain_catalog as catalog;
+use splitbrain_narration::Narration;
+use splitbrain_narration::ending::Ending;
 use splitbrain_presentation::cluster::groups::Group;
 use splitbrain_presentation::events::lanes::{Clients, OperationEnd};
-use splitbrain_presentation::narration::Narration;
-use splitbrain_presentation::narration::ending::Ending;
 use splitbrain_presentation::player::{
     EventCategory, Moment, NodeLook, Picture, Player, Status, Verdict,
 };

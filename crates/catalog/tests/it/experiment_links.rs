@@ -1,8 +1,9 @@
 //! The links of experiments: what they mean, and how bad ones are refused.
 
-use splitbrain_catalog::{self as catalog, PROTOCOLS, read_experiment};
+use splitbrain_catalog::{self as catalog, PROTOCOLS};
 use splitbrain_experiment::link::{self, KEYS, is_experiment};
 use splitbrain_experiment::valid::ValidExperiment;
+use splitbrain_experiment_runs::{read_experiment, variables};
 use splitbrain_presentation::measures::Measure;
 use splitbrain_scenario::link::KERNEL_KEYS;
 use splitbrain_sim::time::Time;
@@ -152,7 +153,7 @@ fn a_refusal_names_the_limit() {
 /// The value of a parameter in each setting.
 fn in_settings(experiment: &ValidExperiment, key: &str) -> Vec<String> {
     let value = |setting| {
-        let variables = catalog::variables(&experiment.scenario(setting, 1)).unwrap();
+        let variables = variables(&experiment.scenario(setting, 1)).unwrap();
         variables.into_iter().find(|it| it.key == key).expect(key).present
     };
     (0..experiment.settings().len()).map(value).collect()

@@ -7,6 +7,7 @@ use splitbrain_experiment::link::with_pairs;
 use splitbrain_experiment::sweep::Sweep;
 use splitbrain_experiment::table::Batch;
 use splitbrain_experiment::valid::ValidExperiment;
+use splitbrain_experiment_runs::{read_experiment, run_batch};
 use splitbrain_presentation::measures::Measure;
 use splitbrain_scenario::link::faults::print_fault;
 use splitbrain_scenario::link::{self, PAYLOAD_BYTES_MAX, syntax};
@@ -59,8 +60,7 @@ fn every_protocol_answers_a_load() {
         let scenario = experiment.scenario(0, 1);
         let of_load = scenario.requests.iter().filter(|it| it.at.us().is_multiple_of(200_000));
         assert!(of_load.count() >= 9, "{}: {}", info.id, requests(&scenario));
-        let rows =
-            catalog::run_batch(&experiment, &Batch { setting: 0, seeds: 1..2 }).expect("rows");
+        let rows = run_batch(&experiment, &Batch { setting: 0, seeds: 1..2 }).expect("rows");
         assert_eq!(rows[0].violated, [""; 0], "{}", info.id);
         assert_eq!(rows[0].get(Measure::Answered), Some(1_000_000), "{}", info.id);
     }
@@ -227,7 +227,7 @@ fn random_faults_respect_the_scenario_and_end_when_everything_heals() {
 #[test]
 fn the_table_shows_a_gapless_prefix_whatever_the_order_of_batches() {
     let experiment = read("register?runs=7&vary=n-1-3&until=150");
-    let rows = |batch: &Batch| catalog::run_batch(&experiment, batch).expect("rows");
+    let rows = |batch: &Batch| run_batch(&experiment, batch).expect("rows");
     let (mut in_order, mut reversed) = (Sweep::new(&experiment), Sweep::new(&experiment));
     let batches: Vec<Batch> = std::iter::from_fn(|| reversed.next_batch_of(2)).collect();
     for batch in batches[1..].iter().rev() {
@@ -253,7 +253,7 @@ mod thorough {
         let chaos = "crash-9000-900.pause-9000-900.wipe-9000-900.partition-9000-900.shift-5";
         for entry in catalog::entries() {
             let text = format!("{}?runs=1&vary=loss-0-1000&measure=broken&chaos={chaos}", entry.id);
-            match catalog::read_experiment(&text) {
+            match read_experiment(&text) {
                 Ok(experiment) => assert_links_open_their_runs(&experiment, 3),
                 // Clusters of hundreds of nodes have too many faults.
                 Err(error) => assert!(error.to_string().contains("limit is"), "{text}: {error}"),
@@ -266,7 +266,7 @@ mod thorough {
         let link =
             |seconds: u64| format!("raft?until={seconds}000&load=100&chaos=crash-500-5.cut-900-9");
         let seconds: Vec<u64> = (1..200).collect();
-        let longest = seconds.partition_point(|it| catalog::read_experiment(&link(*it)).is_ok());
+        let longest = seconds.partition_point(|it| read_experiment(&link(*it)).is_ok());
         let experiment = read(&link(longest as u64));
         let bytes = (0..20).map(|seed| experiment.run_link(0, seed).expect("a link").len());
         assert!(bytes.max() > Some(PAYLOAD_BYTES_MAX * 2 / 3), "the limit is too cautious");

@@ -1,9 +1,10 @@
 //! Faults that name roles, and the measures of failover and availability against known values.
 
-use splitbrain_catalog::{self as catalog, PROTOCOLS};
+use splitbrain_catalog::PROTOCOLS;
 use splitbrain_experiment::one_run::link_of_file;
 use splitbrain_experiment::statistics::{Sample, Statistic};
 use splitbrain_experiment::table::Batch;
+use splitbrain_experiment_runs::{measure_batch, read_experiment};
 use splitbrain_presentation::measures::Measure::{self, *};
 use splitbrain_presentation::measures::Row;
 use splitbrain_scenario::link::faults::print_fault;
@@ -16,7 +17,7 @@ use crate::measures::row_of;
 fn rows(link: &str, wanted: &[Measure]) -> Vec<Row> {
     let experiment = read(link);
     let batch = Batch { setting: 0, seeds: experiment.seeds() };
-    catalog::measure_batch(&experiment, &batch, wanted).expect("rows")
+    measure_batch(&experiment, &batch, wanted).expect("rows")
 }
 
 fn estimate(link: &str, measure: Measure, statistic: Statistic) -> f64 {
@@ -96,7 +97,7 @@ fn a_bad_role_has_its_cause_and_its_place() {
     for at in 0..full.len() {
         for other in ["", "0", "-", ".", "L", "F", "T"] {
             let text = format!("{}{other}{}", &full[..at], &full[at + 1..]);
-            let link = catalog::read_experiment(&text).map(|it| it.run_link(0, 1));
+            let link = read_experiment(&text).map(|it| it.run_link(0, 1));
             assert!(!matches!(link, Ok(Err(_))), "{text}");
         }
     }

@@ -2,13 +2,13 @@
 //! runs; and from fewer states the same verdicts.
 
 use splitbrain_catalog::{self as catalog, ProtocolWork};
+use splitbrain_check::violation_search::{self, SearchScope};
 use splitbrain_explorer::budget::Budget;
 use splitbrain_explorer::exploration::{Exploration, TypedExploration};
 use splitbrain_explorer::protocol_model::ProtocolModel;
 use splitbrain_explorer::settings::{Reductions, SearchStatus, Settings};
 use splitbrain_presentation::dyn_protocol::DynProtocol;
 use splitbrain_presentation::protocol_view::ProtocolView;
-use splitbrain_presentation::violation_search::{self, SearchScope};
 use splitbrain_scenario::registry::ProtocolInfo;
 use splitbrain_scenario::scenario::Scenario;
 use splitbrain_scenario_testkit::runs::open;

@@ -5,14 +5,15 @@ use std::cell::Cell;
 use std::collections::HashSet;
 
 use splitbrain_catalog::{self as catalog, PROTOCOLS};
+use splitbrain_check::search_job::{
+    Budget, Escape, Job, Limits, Outcome, SearchReport, SearchRequest, SearchTask, Share,
+};
+use splitbrain_check::search_violation;
+use splitbrain_check::violation_search::{self, SearchScope};
 use splitbrain_explorer::model::Model;
 use splitbrain_explorer::protocol_model::ProtocolModel;
 use splitbrain_explorer::protocol_search::escape::find_escape;
 use splitbrain_presentation::player::Player;
-use splitbrain_presentation::search_job::{
-    Budget, Escape, Job, Limits, Outcome, SearchReport, SearchRequest, SearchTask, Share,
-};
-use splitbrain_presentation::violation_search::{self, SearchScope};
 use splitbrain_protocols::paxos::Paxos;
 use splitbrain_scenario::challenge::{Challenge, ChallengeStatus, judge};
 use splitbrain_scenario::gallery::Entry;
@@ -37,7 +38,7 @@ fn job(order: &SearchRequest) -> (Job, impl Fn() -> f64) {
     let order = SearchRequest::parse(&order.text()).expect("an order is read back");
     let scenario = valid(&open(&order.payload));
     let begin = move |ground, settings| {
-        catalog::search_violation(&scenario, ground, settings).map_err(|error| error.to_string())
+        search_violation(&scenario, ground, settings).map_err(|error| error.to_string())
     };
     let now = Cell::new(0.0);
     let clock = move || {

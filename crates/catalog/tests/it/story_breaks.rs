@@ -3,10 +3,10 @@
 
 use splitbrain_base::lang::Lang;
 use splitbrain_catalog as catalog;
-use splitbrain_presentation::narration::causes::with_causes;
-use splitbrain_presentation::narration::highlights::Highlights;
-use splitbrain_presentation::narration::node_action::KeptRule;
-use splitbrain_presentation::narration::{Compared, ViolationStory, tell_run};
+use splitbrain_narration::causes::with_causes;
+use splitbrain_narration::highlights::Highlights;
+use splitbrain_narration::node_action::KeptRule;
+use splitbrain_narration::{Compared, ViolationStory, tell_run};
 use splitbrain_presentation::notes::reading::{Named, spans};
 use splitbrain_presentation::player::{ParamText, Player};
 use splitbrain_scenario::gallery::Entry;

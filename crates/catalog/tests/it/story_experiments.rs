@@ -4,6 +4,7 @@ use splitbrain_base::lang::Lang;
 use splitbrain_catalog as catalog;
 use splitbrain_experiment::tuner::Tuner;
 use splitbrain_experiment::valid::ValidExperiment;
+use splitbrain_experiment_runs::{measure_batch, read_experiment};
 use splitbrain_presentation::measures::Measure;
 use splitbrain_scenario::gallery::ExperimentStory;
 use splitbrain_scenario_testkit::{docs, runs};
@@ -16,7 +17,7 @@ fn story(id: &str) -> &'static ExperimentStory {
 }
 
 fn read(link: &str) -> ValidExperiment {
-    catalog::read_experiment(link).unwrap_or_else(|error| panic!("{link}: {error}"))
+    read_experiment(link).unwrap_or_else(|error| panic!("{link}: {error}"))
 }
 
 fn variation(id: &str) -> ValidExperiment {
@@ -85,7 +86,7 @@ fn best_range(experiment: &ValidExperiment) -> u64 {
     let goal = experiment.goal.clone().expect("a goal");
     let mut tuner = Tuner::new(goal, experiment.grid(), experiment.seeds());
     while let Some(batch) = tuner.next_batch() {
-        let rows = catalog::measure_batch(experiment, &batch, &[Measure::Leader]);
+        let rows = measure_batch(experiment, &batch, &[Measure::Leader]);
         tuner.accept(&batch, rows.expect("valid scenarios"));
     }
     let winner = tuner.report().and_then(|report| report.winner.as_ref()).expect("a winner");

@@ -5,10 +5,10 @@ use std::collections::BTreeSet;
 
 use splitbrain_base::lang::Lang;
 use splitbrain_catalog as catalog;
+use splitbrain_narration::blame::suspects;
+use splitbrain_narration::highlights::{Highlights, Rank};
 use splitbrain_presentation::cluster::roles::RoleSpan;
 use splitbrain_presentation::events::lanes::Clients;
-use splitbrain_presentation::narration::blame::suspects;
-use splitbrain_presentation::narration::highlights::{Highlights, Rank};
 use splitbrain_presentation::notes::reading::lead_length;
 use splitbrain_presentation::player::{ClusterInfo, Player};
 use splitbrain_scenario::gallery::Entry;

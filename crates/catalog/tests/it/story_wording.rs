@@ -3,7 +3,7 @@
 
 use splitbrain_base::lang::Lang;
 use splitbrain_catalog as catalog;
-use splitbrain_presentation::narration::highlights::Highlights;
+use splitbrain_narration::highlights::Highlights;
 use splitbrain_presentation::player::{Moment, Player};
 use splitbrain_scenario::scenario::Scenario;
 use splitbrain_scenario_testkit::runs;

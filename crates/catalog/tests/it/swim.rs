@@ -1,12 +1,14 @@
 //! SWIM through the catalog: its measures, its story's figures, and the model checker's verdicts.
 
 use splitbrain_catalog as catalog;
+use splitbrain_check::model_check;
+use splitbrain_check::model_check::report::{CheckReport, Verdict};
+use splitbrain_check::violation_search::SearchScope;
+use splitbrain_experiment_runs::read_experiment;
 use splitbrain_explorer::budget::Budget;
 use splitbrain_explorer::settings::Settings;
 use splitbrain_presentation::measures::Measure::{self, Accused, All, First, Recovery};
-use splitbrain_presentation::model_check::report::{CheckReport, Verdict};
 use splitbrain_presentation::script::warning::WarningKind;
-use splitbrain_presentation::violation_search::SearchScope;
 use splitbrain_scenario_testkit::runs::{open, valid, violated};
 
 use crate::measures::{row_of, subject};
@@ -57,7 +59,7 @@ fn checked(link: &str, budget: &str) -> CheckReport {
     let scope =
         SearchScope { events: 0, budget: Budget::parse(budget).expect(budget), wanted: None };
     let settings = Settings { states_max: 5_000, ..Settings::default() };
-    let mut check = catalog::model_check(&valid(&open(link)), scope, settings).expect(link);
+    let mut check = model_check(&valid(&open(link)), scope, settings).expect(link);
     while check.activity().is_some() {
         check.advance(1_000, 1);
     }
@@ -77,8 +79,8 @@ mod thorough {
     fn lifeguard_prevents_nearly_all_false_positives_in_the_variation_of_the_story() {
         let story = catalog::experiment_story("swim.first").expect("an experiment");
         let link = story.variation_link().expect("a variation");
-        catalog::read_experiment(&story.link()).expect("a valid experiment");
-        catalog::read_experiment(&link).expect("a valid experiment");
+        read_experiment(&story.link()).expect("a valid experiment");
+        read_experiment(&link).expect("a valid experiment");
         let (scenario, _) = link.split_once("&runs=").expect("the keys of an experiment");
         let total = |lifeguard| -> Option<u64> {
             let link = |seed| format!("{scenario}&lifeguard={lifeguard}&seed={seed}");

@@ -1,7 +1,7 @@
 //! The tuner on Raft, against the landscape in `tests/oracles/tuner.json`.
 
-use splitbrain_catalog as catalog;
 use splitbrain_experiment::tuner::{Tuner, Winner};
+use splitbrain_experiment_runs::{measure_batch, read_experiment};
 use splitbrain_presentation::measures::Measure;
 
 use crate::measure_oracles::{cases, number};
@@ -15,12 +15,12 @@ fn tune(goal: &str) -> (u64, Winner) {
          &measure=leader&goal={goal}",
         spreads.join("-")
     );
-    let experiment = catalog::read_experiment(&link).expect("an experiment");
+    let experiment = read_experiment(&link).expect("an experiment");
     let goal = experiment.goal.clone().expect("a goal");
     let mut tuner = Tuner::new(goal, experiment.grid(), experiment.seeds());
     while let Some(batch) = tuner.next_batch() {
         // Without `broken`, each run stops at its first leader.
-        let rows = catalog::measure_batch(&experiment, &batch, &[Measure::Leader]);
+        let rows = measure_batch(&experiment, &batch, &[Measure::Leader]);
         tuner.accept(&batch, rows.expect("valid runs"));
     }
     let winner = tuner.report().and_then(|report| report.winner.clone()).expect("a winner");

@@ -44,7 +44,7 @@ use crate::surface::{Local, Surface, SurfaceHandle};
 use crate::svg::px;
 use crate::{lanes, logs, ring, stripe};
 
-pub(crate) const PALETTE: &str = include_str!("../../../../www/styles/base.css");
+pub const PALETTE: &str = include_str!("../../../../www/styles/base.css");
 const STYLES: &[&str] = &[
     PALETTE,
     include_str!("../../../../www/styles/drawings.css"),

@@ -4,13 +4,13 @@ use std::rc::Rc;
 
 use splitbrain_base::lang::{Lang, LocalizedText};
 use splitbrain_draw::figure::THEMES;
-use splitbrain_draw::plots::{Plot, PlotFigure};
 use splitbrain_experiment::plot::{Mark, PlotData, PlotKind};
 use splitbrain_experiment::setting::{Axis, AxisValue, Grid};
 use splitbrain_experiment::statistics::Statistic;
 use splitbrain_experiment::table::{Batch, Table};
-use splitbrain_layout::plots::{Cursor, PlotSpec, Scene, TextRole, layout};
 use splitbrain_layout::{Point, Rect};
+use splitbrain_plots::layout::{Cursor, PlotSpec, Scene, TextRole, layout};
+use splitbrain_plots::{Plot, PlotFigure};
 use splitbrain_presentation::measures::{Measure, Row};
 use splitbrain_testkit::chance::Chance;
 use splitbrain_testkit::svg::elements;

@@ -5,8 +5,8 @@ use std::any::Any;
 use splitbrain_base::lang::LocalizedText;
 use splitbrain_experiment::plot::{Mark, PlotKind};
 use splitbrain_experiment::statistics::Statistic;
+use splitbrain_experiment_runs::Repetition;
 use splitbrain_scenario::text::Diagnostic;
-use splitbrain_steps::Repetition;
 
 use crate::state::model::Model;
 

@@ -3,9 +3,10 @@
 
 use std::rc::Rc;
 
-use splitbrain_presentation::search_job::{
+use splitbrain_check::search_job::{
     Budget, Escape, Limits, Outcome, SearchReport, SearchRequest, SearchTask,
 };
+use splitbrain_sim::time::Time;
 
 /// The number of random continuations sampled from each moment, to find where a violation becomes
 /// inevitable.
@@ -172,8 +173,6 @@ pub(crate) fn inevitable_from(
 
 #[cfg(test)]
 mod tests {
-    use splitbrain_sim::time::Time;
-
     use super::*;
 
     #[test]

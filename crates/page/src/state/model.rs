@@ -9,9 +9,9 @@ use std::cell::Cell;
 use std::rc::Rc;
 
 use splitbrain_base::lang::{Lang, LocalizedText};
+pub use splitbrain_narration::story::subject::SharedPlayer;
 use splitbrain_presentation::cluster::hidden::Sign;
 use splitbrain_presentation::player::{ClusterInfo, Moment};
-pub use splitbrain_render::story::subject::SharedPlayer;
 use splitbrain_scenario::comparison::ScriptMapping;
 use splitbrain_scenario::link::Provenance;
 use splitbrain_scenario::scenario::Scenario;

@@ -6,8 +6,8 @@ use std::fmt;
 use std::rc::Rc;
 
 use splitbrain_base::chunk::File;
+use splitbrain_check::search_job::SearchRequest;
 use splitbrain_import::{BinaryKind, binary_kind};
-use splitbrain_presentation::search_job::SearchRequest;
 
 use crate::state::comparison::SideMsg;
 use crate::state::drafts::DraftMsg;

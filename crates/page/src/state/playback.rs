@@ -3,7 +3,7 @@
 use std::rc::Rc;
 
 use splitbrain_draw::glide::Glide;
-use splitbrain_presentation::pace::Pace;
+use splitbrain_narration::pace::Pace;
 use splitbrain_sim::time::Time;
 
 /// The speeds to choose from, as multiples of the pace.

@@ -4,6 +4,7 @@ use std::cell::{Cell, RefCell};
 use std::rc::Rc;
 
 use splitbrain_base::lang::Lang;
+use splitbrain_narration::story::figure_notes;
 use splitbrain_presentation::cluster::grid::GridChoice;
 use splitbrain_presentation::cluster::grid_threshold::shows_grid;
 use splitbrain_presentation::cluster::hidden::Hidden;
@@ -11,7 +12,6 @@ use splitbrain_presentation::player::{FaultOutcome, LocalizedText, Moment, Playe
 use splitbrain_presentation::script::requests::FormsByNode;
 use splitbrain_presentation::script::words as script_words;
 use splitbrain_presentation::text::writer_names::named_note;
-use splitbrain_render::story::figure_notes;
 use splitbrain_scenario::annotation::is_annotated;
 use splitbrain_scenario::comparison;
 use splitbrain_scenario::scenario::{Scenario, Story};

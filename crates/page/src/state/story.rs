@@ -3,20 +3,20 @@
 use std::rc::Rc;
 
 use splitbrain_base::lang::{Lang, LocalizedText};
-use splitbrain_presentation::narration::Narration;
-use splitbrain_presentation::narration::answer::Answer;
-use splitbrain_presentation::narration::ending::Ending;
-use splitbrain_presentation::narration::highlights::{Highlight, Highlights};
-use splitbrain_presentation::narration::stops::{note_on_violation, violation_stop};
+use splitbrain_narration::Narration;
+use splitbrain_narration::answer::Answer;
+use splitbrain_narration::ending::Ending;
+use splitbrain_narration::highlights::{Highlight, Highlights};
+use splitbrain_narration::stops::{note_on_violation, violation_stop};
+use splitbrain_narration::story::consequence::Rerun;
+use splitbrain_narration::story::cues::Asked;
+use splitbrain_narration::story::explanation::Explanation;
+use splitbrain_narration::story::subject::SharedPlayer;
 use splitbrain_presentation::notes::Note;
 use splitbrain_presentation::notes::reading::Named;
 use splitbrain_presentation::notes::scene::Scene;
 use splitbrain_presentation::notes::schedule::{Schedule, TimeScale};
 use splitbrain_presentation::player::{MessageView, Moment, Picture};
-use splitbrain_render::story::consequence::Rerun;
-use splitbrain_render::story::cues::Asked;
-use splitbrain_render::story::explanation::Explanation;
-use splitbrain_render::story::subject::SharedPlayer;
 use splitbrain_scenario::gallery::{ExperimentStory, Lesson, Source};
 use splitbrain_scenario::scenario::{Scenario, StoryNote};
 use splitbrain_scenario::validate::ValidScenario;
@@ -407,7 +407,11 @@ impl StoryState {
 
     /// The most informative time for a still picture of the run that is told.
     pub(crate) fn telling_time(&self, player: &SharedPlayer, scenario: &Scenario) -> Option<Time> {
-        splitbrain_render::story::telling_time(&self.narration, &**player.borrow(), Some(scenario))
+        splitbrain_narration::story::telling_time(
+            &self.narration,
+            &**player.borrow(),
+            Some(scenario),
+        )
     }
 
     /// Whether the run differs from the author's.

@@ -2,6 +2,7 @@
 
 use splitbrain_base::lang::Lang;
 use splitbrain_catalog as catalog;
+use splitbrain_narration::story::explanation::EXPLAIN;
 use splitbrain_page::features::sharing::paper::paper;
 use splitbrain_page::features::story::note_list::lines;
 use splitbrain_page::features::{playback, story};
@@ -18,7 +19,6 @@ use splitbrain_page::state::story::{
 };
 use splitbrain_presentation::notes::reading::Named;
 use splitbrain_presentation::player::{EventCategory, Moment, Verdict};
-use splitbrain_render::story::explanation::EXPLAIN;
 use splitbrain_sim::protocol::PropertyKind;
 
 const STALLED_PAXOS: &str = "paxos.first?q2=all&until=410&f=10c3";

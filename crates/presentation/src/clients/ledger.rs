@@ -45,7 +45,7 @@ impl Request {
     }
 
     /// Whether its node was down when it was asked, so that it ended at once without an answer.
-    pub(crate) fn was_node_down(&self) -> bool {
+    pub fn was_node_down(&self) -> bool {
         matches!(self.end, Some((at, false)) if at == self.asked)
     }
 

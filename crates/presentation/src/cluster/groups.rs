@@ -58,7 +58,7 @@ pub(crate) fn groups_with_twins(
 }
 
 /// The groups of some nodes, given whether each is running.
-pub(crate) fn groups_of(
+pub fn groups_of(
     running: &[bool],
     cuts: &[(NodeId, NodeId)],
     roles: &[NodeRole],
@@ -104,7 +104,7 @@ pub(crate) fn groups_of(
 
 /// The side of a partition that is said to be cut off, given the groups that it leaves: the one
 /// without a quorum if the other has one, and else the smaller. On a tie it is `side`.
-pub(crate) fn cut_off(side: &[NodeId], groups: &[Group]) -> Vec<NodeId> {
+pub fn cut_off(side: &[NodeId], groups: &[Group]) -> Vec<NodeId> {
     let all = groups.iter().flat_map(|group| &group.nodes).copied();
     let mut rest: Vec<NodeId> = all.filter(|node| !side.contains(node)).collect();
     rest.sort_unstable();

@@ -68,7 +68,7 @@ pub enum Status {
 
 impl Status {
     /// Whether the node answers others, and so counts toward a quorum.
-    pub(crate) fn is_running(self) -> bool {
+    pub fn is_running(self) -> bool {
         matches!(self, Status::Up | Status::Writing)
     }
 }

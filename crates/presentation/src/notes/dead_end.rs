@@ -75,7 +75,7 @@ fn is_at_rest(player: &dyn Player) -> bool {
 
 /// Adds the note that marks the start of the loop. It replaces the notes on the repetitions; the
 /// last note, which is the verdict, stays.
-pub(crate) fn mark_loop(story: &mut Story, from: Time) {
+pub fn mark_loop(story: &mut Story, from: Time) {
     let verdict = story.notes.pop();
     story.notes.retain(|note| note.at < from);
     let text = LocalizedText::new(LOOP_BEGINS.en, LOOP_BEGINS.zh);

@@ -5,7 +5,7 @@ pub mod reading;
 pub mod scene;
 pub mod schedule;
 pub mod told;
-pub(crate) mod traffic;
+pub mod traffic;
 pub mod unsent;
 
 use splitbrain_base::lang::{Lang, LocalizedText};

@@ -179,7 +179,7 @@ pub fn named_nodes(text: &str, cluster: &ClusterInfo) -> Vec<NodeId> {
 
 /// The texts with each role before the first nodes that have it: `the coordinator C1`, `the
 /// participants R1 and R2`. Where all nodes have one role, that says nothing.
-pub(crate) fn with_roles<const N: usize>(
+pub fn with_roles<const N: usize>(
     mut texts: [LocalizedText; N],
     cluster: &ClusterInfo,
 ) -> [LocalizedText; N] {

@@ -11,16 +11,16 @@ use crate::player::{BandKind, MessageEnd, MessageView, Player, Window};
 /// The flight to assume in a run without messages.
 const USUAL_FLIGHT_US: u64 = 10_000;
 /// The most messages from which the typical flight is taken.
-pub(crate) const FLIGHTS_MAX: usize = 200;
+pub const FLIGHTS_MAX: usize = 200;
 /// An idle period counts as quiet if it is longer than this many typical flights.
 const QUIET_FLIGHTS: u64 = 2;
 /// A message that takes longer than this many typical flights counts as busy only at its two ends.
 const LONG_FLIGHTS: u64 = 4;
 
-pub(crate) type Period = (Time, Time);
+pub type Period = (Time, Time);
 
 #[derive(Clone, Debug, Default)]
-pub(crate) struct Traffic {
+pub struct Traffic {
     /// Messages that matter, forced writes, faults and a script's intervals.
     pub busy: Vec<Period>,
     /// The periods of heartbeats and gossip that change nothing.
@@ -80,7 +80,7 @@ impl Traffic {
 
 /// Returns the scale that shortens the quiet stretches between `periods`, from `start` on. Each
 /// skip leaves a margin at both ends, so that the reader sees the next event begin.
-pub(crate) fn scale_between(periods: &mut [Period], start: Time, flight_us: u64) -> TimeScale {
+pub fn scale_between(periods: &mut [Period], start: Time, flight_us: u64) -> TimeScale {
     sort_by_number(periods, |(from, _)| from.us().into());
     let lead_us = flight_us / 4;
     let mut skips = Vec::new();

@@ -216,7 +216,7 @@ fn message<P: Protocol>(run: &Run<P>, id: MessageId, words: Words<P>) -> String 
     format!("{from}→{to} #{} {}", record.nth, words(&record.message))
 }
 
-pub(crate) fn loss(reason: LossReason, lang: Lang) -> String {
+pub fn loss(reason: LossReason, lang: Lang) -> String {
     match reason {
         LossReason::Chance => text!(lang, "by chance", "随机丢失"),
         LossReason::Cut => text!(lang, "the link is cut", "链路已切断"),

@@ -91,7 +91,7 @@ fn message_words(
     }
 }
 
-pub(crate) fn describe_both(cluster: &ClusterInfo, fault: &Fault) -> LocalizedText {
+pub fn describe_both(cluster: &ClusterInfo, fault: &Fault) -> LocalizedText {
     LocalizedText {
         en: describe(cluster, fault, None, Lang::En),
         zh: describe(cluster, fault, None, Lang::Zh),

@@ -1,6 +1,6 @@
 //! Words for events, faults, nodes and their state, in both languages.
 
-pub(crate) mod event_text;
+pub mod event_text;
 pub mod fault_words;
 pub mod notation;
 pub mod scripted;

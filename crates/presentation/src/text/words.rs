@@ -33,7 +33,7 @@ pub fn names(cluster: &ClusterInfo, nodes: &[NodeId]) -> LocalizedText {
 
 /// The text with a capital first letter, unless it begins with a name from the run: `x = 1`,
 /// `key1`, `votes.len`.
-pub(crate) fn sentence_case(text: &str) -> String {
+pub fn sentence_case(text: &str) -> String {
     let (word, rest) = text.split_once(' ').unwrap_or((text, ""));
     let is_name = word.contains(|letter: char| letter.is_ascii_digit() || "=._(".contains(letter))
         || rest.starts_with('=');
@@ -71,7 +71,7 @@ pub fn clock_ms(time: Time) -> u64 {
 }
 
 /// For instance "At 528 ms: S1 commits entry 2."
-pub(crate) fn at_time(time: Time, text: &LocalizedText) -> LocalizedText {
+pub fn at_time(time: Time, text: &LocalizedText) -> LocalizedText {
     let ms = clock_ms(time);
     localized!("At {ms} ms: {}", "{ms} ms 时，{}", text)
 }
@@ -88,12 +88,12 @@ pub fn property_name(cluster: &ClusterInfo, property: usize) -> LocalizedText {
 }
 
 /// That a property is violated, as a sentence without its full stop.
-pub(crate) fn violated(cluster: &ClusterInfo, property: usize) -> LocalizedText {
+pub fn violated(cluster: &ClusterInfo, property: usize) -> LocalizedText {
     localized!("{} is violated", "违反了{}", spaced(&property_name(cluster, property)))
 }
 
 /// A sentence as part of another one: without its capital, unless it begins with a name.
-pub(crate) fn as_clause(text: &LocalizedText) -> LocalizedText {
+pub fn as_clause(text: &LocalizedText) -> LocalizedText {
     let en = match text.en.split_once(' ') {
         Some((word @ ("The" | "All" | "On"), rest)) => {
             format!("{} {rest}", word.to_ascii_lowercase())
@@ -104,7 +104,7 @@ pub(crate) fn as_clause(text: &LocalizedText) -> LocalizedText {
 }
 
 /// The text with a space before its Chinese, if that begins with Latin letters.
-pub(crate) fn spaced(text: &LocalizedText) -> LocalizedText {
+pub fn spaced(text: &LocalizedText) -> LocalizedText {
     let gap = if text.zh.starts_with(|it: char| it.is_ascii()) { " " } else { "" };
     localized!("{}", "{gap}{}", text)
 }

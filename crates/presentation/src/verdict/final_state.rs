@@ -11,7 +11,7 @@ use crate::player::{Moment, Picture, Player, PropertyView, Status, Verdict};
 use crate::topics::costs::Block;
 use crate::verdict::settling::Activity;
 
-pub(crate) struct FinalState {
+pub struct FinalState {
     pub at: Moment,
     pub picture: Picture,
     pub roles: Vec<NodeRole>,
@@ -32,7 +32,7 @@ pub(crate) struct FinalState {
 }
 
 /// The last liveness property that does not hold at a moment.
-pub(crate) fn open_goal(player: &dyn Player, at: Moment, lang: Lang) -> Option<PropertyView> {
+pub fn open_goal(player: &dyn Player, at: Moment, lang: Lang) -> Option<PropertyView> {
     player.properties_in_words(at, lang).into_iter().rfind(|view| {
         let kind = player.cluster().properties[view.index].property.kind;
         kind == PropertyKind::Liveness && view.verdict != Verdict::Holds

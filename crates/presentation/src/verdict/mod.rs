@@ -3,7 +3,7 @@
 pub mod caveats;
 pub mod checks;
 pub mod ending;
-pub(crate) mod final_state;
+pub mod final_state;
 pub(crate) mod property_id;
 pub(crate) mod property_view;
 pub mod run_verdict;

@@ -52,7 +52,7 @@ impl Activity {
     }
 
     /// The time without progress after which the run is stuck.
-    pub(crate) fn patience_us(&self) -> u64 {
+    pub fn patience_us(&self) -> u64 {
         // A stall begins only after its timeout.
         self.timeouts(STUCK_TIMEOUTS).max(self.stall_us + 1_000)
     }
@@ -118,7 +118,7 @@ pub fn settling(player: &dyn Player) -> Option<Settling> {
 }
 
 /// [`settling`], and the final state that it rests on.
-pub(crate) fn settling_with_state(player: &dyn Player) -> Option<(Settling, FinalState)> {
+pub fn settling_with_state(player: &dyn Player) -> Option<(Settling, FinalState)> {
     let mut activity = player.simulation().activity()?;
     let now = player.progress().simulated;
     let events = player.event_count();

@@ -4,10 +4,10 @@ use proptest::collection::vec;
 use proptest::option;
 use proptest::prelude::*;
 use proptest::sample::{Index, select};
-use splitbrain_explorer::settings::Counts;
-use splitbrain_presentation::search_job::{
+use splitbrain_check::search_job::{
     Budget, Escape, Limits, Outcome, Reductions, SearchReport, SearchRequest, SearchTask, Share,
 };
+use splitbrain_explorer::settings::Counts;
 use splitbrain_testkit::property::{check, text};
 
 fn requests() -> impl Strategy<Value = SearchRequest> {

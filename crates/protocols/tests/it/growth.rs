@@ -2,6 +2,7 @@
 //! reason makes it quadratic. Work is counted, not timed. `scale` varies the number of nodes.
 
 use splitbrain_catalog as catalog;
+use splitbrain_experiment_runs::read_experiment;
 use splitbrain_presentation::dyn_protocol::DynProtocol;
 use splitbrain_presentation::export::{self, Format};
 use splitbrain_presentation::player::Player;
@@ -41,7 +42,7 @@ const CUBIC: &str = "own.vector";
 
 /// A run without faults under a steady load; `None` if no node takes requests.
 fn loaded(name: &str, until_ms: u32) -> Option<Scenario> {
-    match catalog::read_experiment(&format!("{name}?load=100&until={until_ms}&f=none&runs=1")) {
+    match read_experiment(&format!("{name}?load=100&until={until_ms}&f=none&runs=1")) {
         Ok(experiment) => Some(experiment.run(0, 1).0),
         Err(error) if error.to_string().contains("no node here takes requests") => None,
         Err(error) => panic!("{name}: {error}"),

@@ -3,7 +3,7 @@
 use std::collections::BTreeSet;
 
 use splitbrain_base::lang::Lang;
-use splitbrain_presentation::narration::highlights::Highlights;
+use splitbrain_narration::highlights::Highlights;
 use splitbrain_presentation::player::{EventCategory, Moment, Player};
 use splitbrain_presentation::topics::ring_report::Subject;
 use splitbrain_protocols::hash_ring::history::MembershipHistory;

@@ -1,14 +1,15 @@
 //! Scripts whose nodes read and write a register: what they are told is judged by two ways that know
 //! nothing of each other, after each step without a clock, and as a whole history.
 
-use splitbrain_catalog::{self as catalog, own_scripts};
+use splitbrain_catalog::own_scripts;
+use splitbrain_check::search_violation;
+use splitbrain_check::violation_search::SearchScope;
 use splitbrain_explorer::budget::Budget;
 use splitbrain_explorer::exploration::Finding;
 use splitbrain_explorer::settings::{BLOCK, SearchStatus, Settings};
 use splitbrain_judge::verdict::Level;
 use splitbrain_presentation::events::lanes::OperationEnd;
 use splitbrain_presentation::events::lanes::verdict::{JudgedLanes, Promise, Status};
-use splitbrain_presentation::violation_search::SearchScope;
 use splitbrain_scenario::scenario::Scenario;
 use splitbrain_scenario_testkit::runs::{finished, valid, violated, violated_in};
 use splitbrain_testkit::repo_path;
@@ -96,8 +97,8 @@ mod thorough {
         let settings = Settings { stop_at_violation: true, ..Settings::default() };
         let scope =
             SearchScope { events: 0, budget: Budget::parse("").expect("nothing"), wanted: None };
-        let mut search = catalog::search_violation(&valid(&scenario(&broken)), scope, settings)
-            .expect("a search");
+        let mut search =
+            search_violation(&valid(&scenario(&broken)), scope, settings).expect("a search");
         while search.status() == SearchStatus::Running {
             search.advance(BLOCK, 1);
         }

@@ -3,11 +3,12 @@
 
 use splitbrain_base::lang::Lang;
 use splitbrain_catalog::{self as catalog, own_scripts};
+use splitbrain_check::search_violation;
+use splitbrain_check::violation_search::SearchScope;
 use splitbrain_explorer::budget::{Budget, KEYS};
 use splitbrain_explorer::exploration::Finding;
 use splitbrain_explorer::settings::{BLOCK, SearchStatus, Settings};
 use splitbrain_presentation::player::{Moment, Verdict};
-use splitbrain_presentation::violation_search::SearchScope;
 use splitbrain_scenario::scenario::Scenario;
 use splitbrain_scenario_testkit::runs::{finished, valid};
 use splitbrain_script::program::SEARCH_KEYS;
@@ -165,7 +166,7 @@ fn is_broken_in_a_search(text: &str) -> bool {
         SearchScope { events: 0, budget: Budget::parse(&budget).expect("a budget"), wanted: None };
     let settings =
         Settings { stop_at_violation: true, states_max: STATES_MAX, ..Settings::default() };
-    let mut search = catalog::search_violation(&valid(&scenario), scope, settings).expect("one");
+    let mut search = search_violation(&valid(&scenario), scope, settings).expect("one");
     while search.status() == SearchStatus::Running {
         search.advance(BLOCK, 1);
     }

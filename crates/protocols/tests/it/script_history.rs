@@ -1,7 +1,9 @@
 //! Histories that scripts record, judged while they run.
 
 use splitbrain_base::lang::Lang;
-use splitbrain_catalog::{self as catalog, own_scripts};
+use splitbrain_catalog::own_scripts;
+use splitbrain_check::search_violation;
+use splitbrain_check::violation_search::SearchScope;
 use splitbrain_explorer::budget::Budget;
 use splitbrain_explorer::exploration::Finding;
 use splitbrain_explorer::settings::{BLOCK, SearchStatus, Settings};
@@ -10,7 +12,6 @@ use splitbrain_presentation::player::{Moment, Player};
 use splitbrain_presentation::script::view::HISTORY_UNDECIDED;
 use splitbrain_presentation::verdict::checks::Check;
 use splitbrain_presentation::verdict::run_verdict::{Gap, RunVerdict};
-use splitbrain_presentation::violation_search::SearchScope;
 use splitbrain_scenario::gallery::build::{add_fault, crash, restart};
 use splitbrain_scenario::scenario::Scenario;
 use splitbrain_scenario_testkit::runs::{finished, valid, violated_in};
@@ -256,7 +257,7 @@ fn the_model_checker_judges_the_history_of_every_schedule() {
         let scope = SearchScope { events: 0, budget: Budget::parse("").unwrap(), wanted: None };
         let text = text.replace("at 8", "at 200").replace("network delay 10..10", "");
         let scenario = valid(&scenario(&text));
-        let mut search = catalog::search_violation(&scenario, scope, Settings::default()).unwrap();
+        let mut search = search_violation(&scenario, scope, Settings::default()).unwrap();
         while search.status() == SearchStatus::Running {
             search.advance(BLOCK, 1);
         }

@@ -5,13 +5,14 @@ use std::cell::Cell;
 
 use splitbrain_base::lang::Lang;
 use splitbrain_catalog::{self as catalog, own_scripts};
+use splitbrain_check::search_job::Budget;
+use splitbrain_check::search_violation;
+use splitbrain_check::violation_search::SearchScope;
 use splitbrain_explorer::settings::{SearchStatus, Settings};
 use splitbrain_explorer::shrink;
-use splitbrain_presentation::narration::highlights::Highlights;
-use splitbrain_presentation::narration::{Compared, tell_run};
+use splitbrain_narration::highlights::Highlights;
+use splitbrain_narration::{Compared, tell_run};
 use splitbrain_presentation::player::{Moment, Player};
-use splitbrain_presentation::search_job::Budget;
-use splitbrain_presentation::violation_search::SearchScope;
 use splitbrain_protocols::own::OwnProtocol;
 use splitbrain_scenario::gallery::build::{add_fault, crash, restart};
 use splitbrain_scenario::registry;
@@ -94,7 +95,7 @@ fn a_search_counts_the_values_of_a_script_as_memory() {
     let scope = SearchScope { events: 0, budget, wanted: None };
     let settings = Settings { bytes_max: 32 << 20, ..Settings::default() };
     let (search, megabytes) = with_megabytes(|| {
-        let search = catalog::search_violation(&valid(&scenario(text)), scope, settings);
+        let search = search_violation(&valid(&scenario(text)), scope, settings);
         let mut search = search.expect("well-formed");
         while search.status() == SearchStatus::Running {
             search.advance(1, 1);

@@ -2,6 +2,7 @@
 //! designs are those of a separate checker, written in Python.
 
 use splitbrain_catalog::own_scripts;
+use splitbrain_check::violation_search::{self, SearchScope};
 use splitbrain_explorer::budget::Budget;
 use splitbrain_explorer::exploration::{Exploration, TypedExploration};
 use splitbrain_explorer::liveness::{Liveness, LivenessSearch};
@@ -12,7 +13,6 @@ use splitbrain_presentation::dyn_protocol::DynProtocol;
 use splitbrain_presentation::playback::Playback;
 use splitbrain_presentation::player::Player;
 use splitbrain_presentation::protocol_view::ProtocolView;
-use splitbrain_presentation::violation_search::{self, SearchScope};
 use splitbrain_protocols::atomic_commit::two_phase::TwoPhase;
 use splitbrain_protocols::own::OwnProtocol;
 use splitbrain_protocols::paxos::Paxos;

@@ -2,11 +2,12 @@
 //! verdict or the length of a shortest counterexample.
 
 use splitbrain_catalog::{self as catalog, own_scripts};
+use splitbrain_check::search_violation;
+use splitbrain_check::violation_search::{self, SearchScope};
 use splitbrain_explorer::budget::Budget;
 use splitbrain_explorer::liveness::{Liveness, LivenessSearch};
 use splitbrain_explorer::settings::{BLOCK, SearchStatus, Settings};
 use splitbrain_presentation::dyn_protocol::DynProtocol;
-use splitbrain_presentation::violation_search::{self, SearchScope};
 use splitbrain_protocols::own::OwnProtocol;
 use splitbrain_scenario_testkit::runs::valid;
 use splitbrain_sim::protocol::Configured;
@@ -28,7 +29,7 @@ fn search(text: &str, is_reduced: bool, states_max: u64) -> Option<Searched> {
     let (symmetry, relevant_only) = (is_reduced, is_reduced);
     let settings = Settings { symmetry, relevant_only, states_max, ..Settings::default() };
     let scope = SearchScope { events: 0, budget, wanted: None };
-    let mut search = catalog::search_violation(&valid(&scenario), scope, settings).expect(text);
+    let mut search = search_violation(&valid(&scenario), scope, settings).expect(text);
     while search.status() == SearchStatus::Running {
         search.advance(BLOCK, 1);
     }

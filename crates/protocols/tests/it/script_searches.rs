@@ -2,10 +2,11 @@
 //! written: the steps of shortest runs, and what holds in all states.
 
 use splitbrain_catalog::{self as catalog, own_scripts};
+use splitbrain_check::search_violation;
+use splitbrain_check::violation_search::SearchScope;
 use splitbrain_explorer::budget::Budget;
 use splitbrain_explorer::exploration::Finding;
 use splitbrain_explorer::settings::{BLOCK, SearchStatus, Settings};
-use splitbrain_presentation::violation_search::SearchScope;
 use splitbrain_scenario_testkit::runs::{finished, valid, violated_in};
 use splitbrain_testkit::slow;
 
@@ -58,7 +59,7 @@ fn scripts_break_and_hold_as_they_did_in_the_prototype() {
         let settings = Settings { stop_at_violation: true, ..Settings::default() };
         let budget = Budget::parse(budget).expect(budget);
         let scope = SearchScope { events: 0, budget, wanted: None };
-        let mut search = catalog::search_violation(&valid(&scenario), scope, settings).expect(id);
+        let mut search = search_violation(&valid(&scenario), scope, settings).expect(id);
         while search.status() == SearchStatus::Running {
             search.advance(BLOCK, 1);
         }

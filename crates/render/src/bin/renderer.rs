@@ -16,6 +16,7 @@ use splitbrain_catalog as catalog;
 use splitbrain_draw::figure::THEMES;
 use splitbrain_experiment::sweep::Sweep;
 use splitbrain_experiment::valid::ValidExperiment;
+use splitbrain_experiment_runs::measure_batch;
 use splitbrain_import::decode as decode_file;
 use splitbrain_presentation::comparison::trace_hash;
 use splitbrain_presentation::events::diagram::hideable::Hideable;
@@ -213,7 +214,7 @@ fn measure(experiment: &ValidExperiment) -> Result<Results, String> {
     let measures = plot::measures(experiment);
     let mut sweep = Sweep::new(experiment);
     while let Some(batch) = sweep.next_batch() {
-        let rows = catalog::measure_batch(experiment, &batch, &measures);
+        let rows = measure_batch(experiment, &batch, &measures);
         sweep.accept(&batch, rows.map_err(|error| error.to_string())?);
     }
     let results = Results::new(experiment, &sweep.into_table());

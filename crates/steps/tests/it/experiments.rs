@@ -3,17 +3,18 @@
 use splitbrain_catalog as catalog;
 use splitbrain_experiment::roles;
 use splitbrain_experiment::valid::ValidExperiment;
+use splitbrain_experiment_runs::{measurement, read_experiment, repeat};
 use splitbrain_presentation::measures::Measure;
 use splitbrain_scenario::scenario::Scenario;
 use splitbrain_scenario::text::Diagnostic;
 use splitbrain_sim::fault::TimedFault;
 use splitbrain_sim::time::Time;
-use splitbrain_steps::{Source, repeat};
+use splitbrain_steps::Source;
 
 fn experiment(steps: &str) -> Result<ValidExperiment, Diagnostic> {
     let text = format!("scenario raft n=5\n{}", steps.replace("; ", "\n"));
     let link = repeat(Source { text: &text, script: None, keys: "runs=8" })?.link;
-    Ok(catalog::read_experiment(&link).expect(&link))
+    Ok(read_experiment(&link).expect(&link))
 }
 
 /// The faults with roles and then the others, without their times.
@@ -46,7 +47,7 @@ fn roles_stay_roles() {
 fn each_run_crashes_its_own_leader_under_the_names_and_title_of_the_text() {
     let steps = "title Failover; name S1 Berlin; wait until any leads; C1: write x 1; \
                  wait until C1 answers; crash leader; C1: write x 2";
-    let experiment = catalog::read_experiment(experiment(steps).expect(steps).link()).expect(steps);
+    let experiment = read_experiment(experiment(steps).expect(steps).link()).expect(steps);
     assert_eq!(experiment.measure.key(), "failover");
 
     let mut crashed = Vec::new();
@@ -57,7 +58,7 @@ fn each_run_crashes_its_own_leader_under_the_names_and_title_of_the_text() {
         assert_eq!((&*run.story.title.en, run.names.get("S1")), ("Failover", Some("Berlin")));
         // The first write is over before the crash, as the steps say.
         let early = Scenario { until: run.faults[0].at, ..run.to_scenario() };
-        let row = catalog::measurement(&early, &[Measure::Latency]).expect("a run").finish();
+        let row = measurement(&early, &[Measure::Latency]).expect("a run").finish();
         assert!(row.get(Measure::Latency).is_some(), "{link}");
         crashed.push(run.faults[0].fault.clone());
     }
@@ -70,7 +71,7 @@ fn its_notes_name_nodes_and_accounts_as_the_text_does() {
     let text = "scenario commit\nname C1 Orders\nname Checking Wallet\n\
                 C1: transfer 30 from Wallet to Savings";
     let link = repeat(Source { text, ..Source::default() }).expect(text).link;
-    let notes = format!("{:?}", catalog::read_experiment(&link).expect(&link).notes());
+    let notes = format!("{:?}", read_experiment(&link).expect(&link).notes());
     assert!(notes.contains("asks Orders to transfer $30 from Wallet to Savings"), "{notes}");
 }
 

@@ -2,8 +2,8 @@
 
 use splitbrain_base::lang::Lang;
 use splitbrain_catalog::{self as catalog, PROTOCOLS};
+use splitbrain_narration::highlights::Highlights;
 use splitbrain_presentation::comparison::Played;
-use splitbrain_presentation::narration::highlights::Highlights;
 use splitbrain_presentation::player::Player;
 use splitbrain_presentation::verdict::settling::{EndState, settling};
 use splitbrain_scenario::link;

@@ -2,17 +2,17 @@
 //! or an experiment with thresholds such as `p99 recovery below 600`.
 
 use clap::{CommandFactory, Parser};
+use splitbrain::check::model_check::details::Caution;
 use splitbrain::experiment::goal::Threshold;
 use splitbrain::experiment::link::is_experiment;
 use splitbrain::experiment::statistics::Statistic;
 use splitbrain::presentation::measures::Measure;
-use splitbrain::presentation::model_check::details::Caution;
 use splitbrain::scenario::text::Expectation;
+use splitbrain_render::options::parse_time;
 
 use crate::constants::Constants;
 use crate::error::{CliError, invalid};
 use crate::repeats;
-use splitbrain_render::options::parse_time;
 
 #[derive(Debug, Default, PartialEq)]
 pub struct Claim {

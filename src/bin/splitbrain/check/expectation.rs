@@ -2,10 +2,10 @@
 
 use std::collections::BTreeSet;
 
+use splitbrain::check::model_check::details::Caution;
+use splitbrain::check::model_check::report::Verdict;
 use splitbrain::lang::Lang;
 use splitbrain::presentation::comparison::Played;
-use splitbrain::presentation::model_check::details::Caution;
-use splitbrain::presentation::model_check::report::Verdict;
 use splitbrain::presentation::player::{PropertyText, ViolationView};
 use splitbrain::presentation::verdict::run_verdict::{Gap, Mismatch, RunVerdict};
 use splitbrain::scenario::text::Expectation;

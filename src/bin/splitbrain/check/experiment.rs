@@ -1,13 +1,13 @@
 //! Claims about experiments, such as `p99 recovery below 600`. A claim must be true of every
 //! setting.
 
+use splitbrain::check::model_check::report::Verdict;
 use splitbrain::experiment::findings::{companions, notes};
 use splitbrain::experiment::goal::{self, Threshold};
 use splitbrain::experiment::numbers::counted;
 use splitbrain::experiment::table::Table;
 use splitbrain::experiment::valid::ValidExperiment;
 use splitbrain::presentation::measures::{Measure, Row};
-use splitbrain::presentation::model_check::report::Verdict;
 
 use crate::error::{CliError, invalid};
 use crate::progress::Progress;

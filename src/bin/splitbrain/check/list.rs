@@ -12,12 +12,12 @@
 use std::path::Path;
 
 use splitbrain::catalog::{self, own_scripts};
+use splitbrain::check::model_check::details::{Caution, Explanation};
+use splitbrain::check::model_check::report::{PropertyResult, Unchecked, Verdict};
+use splitbrain::check::model_check::words;
 use splitbrain::experiment::link::is_experiment;
 use splitbrain::lang::Lang;
 use splitbrain::presentation::measures::Measure;
-use splitbrain::presentation::model_check::details::{Caution, Explanation};
-use splitbrain::presentation::model_check::report::{PropertyResult, Unchecked, Verdict};
-use splitbrain::presentation::model_check::words;
 use splitbrain::scenario::text::Expectation;
 use splitbrain::scenario::validate::ValidScenario;
 use splitbrain_render::open::has_run_extension;

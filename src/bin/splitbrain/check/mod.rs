@@ -15,8 +15,8 @@ use std::path::PathBuf;
 
 use clap::{Args, value_parser};
 use splitbrain::catalog::PROTOCOLS;
+use splitbrain::check::model_check::details::Caution;
 use splitbrain::explorer::Budget;
-use splitbrain::presentation::model_check::details::Caution;
 use splitbrain::scenario::address::payload_of;
 use splitbrain::scenario::link;
 use splitbrain_import::SCRIPT_EXTENSION;

@@ -3,11 +3,11 @@
 use std::fmt::Write;
 
 use serde::Serialize;
+use splitbrain::check::model_check::assumptions::{budget_option, typed_budget};
+use splitbrain::check::model_check::details::{Caution, Explanation};
+use splitbrain::check::model_check::report::{PropertyResult, Unchecked, Verdict};
+use splitbrain::check::model_check::verdict_line::Overall;
 use splitbrain::lang::Lang;
-use splitbrain::presentation::model_check::assumptions::{budget_option, typed_budget};
-use splitbrain::presentation::model_check::details::{Caution, Explanation};
-use splitbrain::presentation::model_check::report::{PropertyResult, Unchecked, Verdict};
-use splitbrain::presentation::model_check::verdict_line::Overall;
 use splitbrain_draw::figure::write;
 
 use crate::model_check::{Findings, PrintedRuns};

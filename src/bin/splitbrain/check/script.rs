@@ -3,13 +3,13 @@
 
 use splitbrain::catalog;
 use splitbrain::catalog::own_scripts::{self, PropertyLines};
-use splitbrain::lang::{Lang, LocalizedText};
-use splitbrain::presentation::model_check::counterexample::Counterexample;
-use splitbrain::presentation::model_check::details::Explanation;
-use splitbrain::presentation::model_check::report::{
+use splitbrain::check::model_check::counterexample::Counterexample;
+use splitbrain::check::model_check::details::Explanation;
+use splitbrain::check::model_check::report::{
     CheckReport, Expectation, PropertyResult, Unchecked, Verdict,
 };
-use splitbrain::presentation::model_check::words;
+use splitbrain::check::model_check::words;
+use splitbrain::lang::{Lang, LocalizedText};
 use splitbrain::presentation::player::{self, Moment, Player, PropertyView};
 use splitbrain::presentation::protocol_view::ProtocolView;
 use splitbrain::presentation::script::view::{Cause, Doubt, NEITHER_TRUE_NOR_FALSE, NODE_HALTED};

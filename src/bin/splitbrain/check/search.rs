@@ -4,11 +4,11 @@
 use std::time::Duration;
 
 use splitbrain::catalog;
+use splitbrain::check::model_check::details::Explanation;
+use splitbrain::check::model_check::report::{Method, PropertyResult, Verdict};
+use splitbrain::check::model_check::words;
+use splitbrain::check::violation_search::SearchScope;
 use splitbrain::explorer::settings::Settings;
-use splitbrain::presentation::model_check::details::Explanation;
-use splitbrain::presentation::model_check::report::{Method, PropertyResult, Verdict};
-use splitbrain::presentation::model_check::words;
-use splitbrain::presentation::violation_search::SearchScope;
 use splitbrain::scenario::validate::ValidScenario;
 
 use crate::error::{CliError, invalid};

@@ -1,8 +1,8 @@
 //! Checks a scenario's text: its steps have to happen, and its `expect` lines to be true. Without
 //! such a line, the run has to hold.
 
-use splitbrain::presentation::model_check::details::Caution;
-use splitbrain::presentation::model_check::report::Verdict;
+use splitbrain::check::model_check::details::Caution;
+use splitbrain::check::model_check::report::Verdict;
 use splitbrain::scenario::link::Decoded;
 use splitbrain::scenario::text::{Diagnostic, Expectation};
 use splitbrain_steps::Resolved;

@@ -12,9 +12,9 @@ use clap::{Args, value_parser};
 use splitbrain::catalog::PROTOCOLS;
 use splitbrain::catalog::hints::with_hint;
 use splitbrain::catalog::sandboxes::is_sandbox_name;
+use splitbrain::check::model_check::details::Caution;
 use splitbrain::explorer::reference_specs::{self, MODELS};
 use splitbrain::explorer::settings::{BLOCK, Order, Settings, WalkSettings};
-use splitbrain::presentation::model_check::details::Caution;
 use splitbrain::protocols::listing;
 
 use crate::constants::Constants;

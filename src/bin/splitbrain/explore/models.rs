@@ -3,13 +3,13 @@
 use std::io::Write;
 use std::time::{Duration, Instant};
 
+use splitbrain::check::model_check::report::{
+    CheckReport, Expectation, FoundRun, Method, PropertyResult, Unchecked, Verdict,
+};
 use splitbrain::explorer::exploration::{Exploration, Finding};
 use splitbrain::explorer::reference_specs::{Entry, MODELS};
 use splitbrain::explorer::settings::SearchStatus;
 use splitbrain::lang::LocalizedText;
-use splitbrain::presentation::model_check::report::{
-    CheckReport, Expectation, FoundRun, Method, PropertyResult, Unchecked, Verdict,
-};
 use splitbrain::sim::params::{ParamError, ParamKind, Params};
 
 use super::ExploreArgs;

@@ -4,15 +4,15 @@ use std::io::Write;
 use std::time::Duration;
 
 use splitbrain::catalog::{self, PROTOCOLS};
-use splitbrain::explorer::settings::{Reductions, Settings};
-use splitbrain::presentation::comparison;
-use splitbrain::presentation::model_check::ModelCheck;
-use splitbrain::presentation::model_check::details::Explanation;
-use splitbrain::presentation::model_check::report::{
+use splitbrain::check::model_check::ModelCheck;
+use splitbrain::check::model_check::details::Explanation;
+use splitbrain::check::model_check::report::{
     Budget, CheckReport, Expectation, Method, PropertyResult, Verdict,
 };
-use splitbrain::presentation::model_check::verdict_line::Overall;
-use splitbrain::presentation::violation_search::SearchScope;
+use splitbrain::check::model_check::verdict_line::Overall;
+use splitbrain::check::violation_search::SearchScope;
+use splitbrain::explorer::settings::{Reductions, Settings};
+use splitbrain::presentation::comparison;
 use splitbrain::protocols::listing;
 use splitbrain::scenario::link;
 use splitbrain::scenario::scenario::{Scenario, Story};

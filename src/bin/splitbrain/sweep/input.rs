@@ -2,12 +2,13 @@
 
 use std::path::Path;
 
-use splitbrain::catalog::{self, ExperimentDecoding, PROTOCOLS, own_scripts};
+use splitbrain::catalog::{self, PROTOCOLS, own_scripts};
+use splitbrain::check::model_check::details::Caution;
 use splitbrain::experiment::error::ExperimentError;
 use splitbrain::experiment::experiment::Experiment;
 use splitbrain::experiment::link;
 use splitbrain::experiment::valid::ValidExperiment;
-use splitbrain::presentation::model_check::details::Caution;
+use splitbrain::experiment_runs::{ExperimentDecoding, read_experiment, validate_experiment};
 use splitbrain::scenario::imported_trace::TRACE_BYTES_MAX;
 use splitbrain::scenario::link::decode;
 use splitbrain::scenario::text::{LINK_KEY, text_of_link};
@@ -96,7 +97,7 @@ pub fn read(argument: &str, measure: Option<&str>) -> Result<ValidExperiment, Cl
     if !has_measure && let Some(measure) = measure {
         payload += &format!("{}measure={measure}", if payload.contains('?') { '&' } else { '?' });
     }
-    catalog::read_experiment(&payload).map_err(|error| {
+    read_experiment(&payload).map_err(|error| {
         // A position in what was added here would mean nothing to the user.
         let position = error.position.filter(|at| *at <= written);
         let error = ExperimentError { position, ..error };
@@ -122,7 +123,7 @@ pub fn with_constants(
     let scenario = catalog::validate(experiment.scenario.clone()).map_err(invalid)?;
     let scenario = constants.in_scenario(scenario)?.to_scenario();
     let changed = Experiment { scenario, ..experiment.to_experiment() };
-    match catalog::experiments::validate_experiment(changed) {
+    match validate_experiment(changed) {
         Ok(ExperimentDecoding::Done(experiment)) => Ok(experiment),
         Ok(ExperimentDecoding::NeedsChunk(file)) => {
             Err(invalid(format!("{file:?} has not loaded")))

@@ -10,9 +10,9 @@ pub mod threads;
 use std::io::Write;
 
 use clap::Args;
-use splitbrain::catalog;
 use splitbrain::experiment::shard::{self, Shard, ShardFile};
 use splitbrain::experiment::sweep::Sweep;
+use splitbrain::experiment_runs::read_experiment;
 
 pub use self::report::ReportArgs;
 pub use self::text::replay;
@@ -93,7 +93,7 @@ pub fn merge(
     });
     let shards: Vec<(String, ShardFile)> = shards.collect::<Result<_, CliError>>()?;
     let Some((name, first)) = shards.first() else { return Ok(()) };
-    let experiment = catalog::read_experiment(&first.link);
+    let experiment = read_experiment(&first.link);
     let experiment = experiment.map_err(|error| invalid(format!("{name}: {error}")))?;
     let table = shard::merge(&experiment, shards).map_err(invalid)?;
     report.check()?;

@@ -4,6 +4,7 @@ use splitbrain::catalog::{self, PROTOCOLS};
 use splitbrain::experiment::link::is_experiment;
 use splitbrain::experiment::one_run;
 use splitbrain::experiment::one_run::names_roles;
+use splitbrain::experiment_runs::resolve_roles;
 use splitbrain::scenario::imported_trace::is_linked;
 use splitbrain::scenario::link::Decoded;
 use splitbrain_code::link::is_test;
@@ -32,6 +33,6 @@ pub fn resolve(
     let (scenario, aimed) = one_run::read(link, PROTOCOLS).map_err(invalid)?;
     let scenario = catalog::validate(scenario).map_err(invalid)?;
     let scenario = change(Decoded { scenario, provenance: None })?.scenario.to_scenario();
-    let scenario = catalog::experiments::resolve_roles(scenario, &aimed).map_err(invalid)?;
+    let scenario = resolve_roles(scenario, &aimed).map_err(invalid)?;
     Ok(Decoded { scenario, provenance: None })
 }

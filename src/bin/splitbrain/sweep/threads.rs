@@ -4,11 +4,11 @@ use std::panic::{self, AssertUnwindSafe};
 use std::sync::{Mutex, PoisonError, mpsc};
 use std::thread;
 
-use splitbrain::catalog;
 use splitbrain::experiment::sweep::{self, Sweep};
 use splitbrain::experiment::table::{Batch, Table};
 use splitbrain::experiment::tuner::Tuner;
 use splitbrain::experiment::valid::ValidExperiment;
+use splitbrain::experiment_runs::measure_batch;
 use splitbrain::presentation::measures::{Measure, Row};
 
 use crate::error::{CliError, invalid};
@@ -82,7 +82,7 @@ pub fn finish(
         while let Ok(batch) = next() {
             // A panic is passed on, or the main thread would wait for this batch forever.
             let rows = panic::catch_unwind(AssertUnwindSafe(|| {
-                catalog::measure_batch(experiment, &batch, measures)
+                measure_batch(experiment, &batch, measures)
             }));
             let _ = finished.send((batch, rows));
         }

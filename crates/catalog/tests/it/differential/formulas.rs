@@ -5,7 +5,7 @@
 use std::collections::BTreeMap;
 
 use splitbrain_catalog as catalog;
-use splitbrain_presentation::model_check::report::Verdict::{self, Holds, Violated};
+use splitbrain_check::model_check::report::Verdict::{self, Holds, Violated};
 use splitbrain_scenario_testkit::runs;
 use splitbrain_sim::recording::run::Run;
 use splitbrain_sim::scheduler::Simulation;

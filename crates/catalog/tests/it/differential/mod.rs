@@ -6,10 +6,11 @@ mod design;
 mod formulas;
 
 use splitbrain_catalog as catalog;
+use splitbrain_check::model_check;
+use splitbrain_check::model_check::ModelCheck;
+use splitbrain_check::model_check::report::{Budget, Unchecked, Verdict};
+use splitbrain_check::violation_search::SearchScope;
 use splitbrain_explorer::settings::Settings;
-use splitbrain_presentation::model_check::ModelCheck;
-use splitbrain_presentation::model_check::report::{Budget, Unchecked, Verdict};
-use splitbrain_presentation::violation_search::SearchScope;
 use splitbrain_protocols::own::stories;
 use splitbrain_scenario::link;
 use splitbrain_scenario::scenario::Scenario;
@@ -45,8 +46,7 @@ fn check(design: &Design, states_max: u64, reduces: bool) -> Box<dyn ModelCheck>
         ..Settings::default()
     };
     let mut check =
-        catalog::model_check(&scenario, SearchScope { events: 0, budget, wanted: None }, settings)
-            .unwrap();
+        model_check(&scenario, SearchScope { events: 0, budget, wanted: None }, settings).unwrap();
     while check.activity().is_some() {
         check.advance(1_000, 1);
     }

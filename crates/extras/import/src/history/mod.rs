@@ -2,5 +2,6 @@
 //! explains the verdicts.
 
 pub mod controls;
+pub mod layout;
 pub mod read;
 pub mod view;

@@ -2,14 +2,14 @@
 
 use std::fs;
 
+use splitbrain_import::history::layout::TimeAxis;
+use splitbrain_import::history::layout::close_up::draw;
+use splitbrain_import::history::layout::faults::marks;
+use splitbrain_import::history::layout::overview::{rows, shown_keys};
 use splitbrain_import::history::read::{Form, Reading, is_history, read};
 use splitbrain_import::history::view::lines::{lines_around, lines_of_file};
 use splitbrain_import::history::view::request;
 use splitbrain_import::history::view::{Choices, ImportedHistory, Status};
-use splitbrain_layout::history::TimeAxis;
-use splitbrain_layout::history::close_up::draw;
-use splitbrain_layout::history::faults::marks;
-use splitbrain_layout::history::overview::{rows, shown_keys};
 use splitbrain_layout::lane_bars::BarEnd;
 use splitbrain_layout::text_width;
 use splitbrain_testkit::repo_path;

@@ -5,8 +5,8 @@ use std::rc::Rc;
 use splitbrain_base::lang::Lang;
 use splitbrain_base::text;
 use splitbrain_catalog as catalog;
+use splitbrain_narration::story::subject::has_story_of_gallery;
 use splitbrain_presentation::text::scripted;
-use splitbrain_render::story::subject::has_story_of_gallery;
 use splitbrain_scenario::file;
 use splitbrain_sim::time::Time;
 

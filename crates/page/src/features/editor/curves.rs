@@ -4,9 +4,9 @@ use std::cell::RefCell;
 use std::rc::Rc;
 
 use splitbrain_draw::memo::memo_with_hooks;
-use splitbrain_draw::plots;
 use splitbrain_draw::surface::use_size;
 use splitbrain_layout::Size;
+use splitbrain_plots as plots;
 use splitbrain_presentation::script::table::Table;
 use splitbrain_presentation::script::table_samples::TableSamples;
 use splitbrain_sim::time::Time;

@@ -6,7 +6,7 @@ use std::rc::Rc;
 use splitbrain_base::lang::{Lang, LocalizedText};
 use splitbrain_catalog as catalog;
 use splitbrain_catalog::scripts::{SCRIPTS, Scripts};
-use splitbrain_presentation::search_job::Budget;
+use splitbrain_check::search_job::Budget;
 use splitbrain_scenario::scenario::{Scenario, Story};
 use splitbrain_scenario::validate::{Place, ScenarioError};
 use splitbrain_script::error::ScriptError;

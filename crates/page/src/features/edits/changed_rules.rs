@@ -5,9 +5,9 @@
 use splitbrain_base::lang::Lang;
 use splitbrain_base::text;
 use splitbrain_draw::memo::memo;
+use splitbrain_narration::story::cues::is_unmentioned;
 use splitbrain_presentation::cluster::cluster_info::ParamText;
 use splitbrain_presentation::cluster::hidden::Sign;
-use splitbrain_render::story::cues::is_unmentioned;
 use splitbrain_render::words::{rule_sentence, rule_value};
 use yew::prelude::*;
 

@@ -1,8 +1,8 @@
 //! The words that a figure shows with its picture, for the page around it.
 
 use splitbrain_base::lang::Lang;
-use splitbrain_presentation::narration::Narration;
-use splitbrain_render::story::figure_notes;
+use splitbrain_narration::Narration;
+use splitbrain_narration::story::figure_notes;
 
 use crate::features::figure::hold::next_stop;
 use crate::features::figure::rest;

@@ -1,8 +1,8 @@
 //! How long a figure that plays by itself waits at a note.
 
+use splitbrain_narration::story::figure_notes::{self, Reading, reading_at};
 use splitbrain_presentation::notes::reading;
 use splitbrain_render::animation::START_SECONDS;
-use splitbrain_render::story::figure_notes::{self, Reading, reading_at};
 use splitbrain_sim::time::Time;
 
 use crate::state::figure::Hold;

@@ -10,7 +10,7 @@ use splitbrain_draw::memo::memo_with_hooks;
 use splitbrain_draw::surface::use_size;
 use splitbrain_draw::svg::px;
 use splitbrain_layout::{Rect, Size};
-use splitbrain_presentation::narration::Narration;
+use splitbrain_narration::Narration;
 use splitbrain_scenario::comparison::SIDES_MAX;
 use splitbrain_sim::time::Time;
 use yew::functional::Hook;

@@ -2,7 +2,7 @@
 
 use std::rc::Rc;
 
-use splitbrain_presentation::pace::{Pace, cues};
+use splitbrain_narration::pace::{Pace, cues};
 use splitbrain_presentation::player::Player;
 
 use crate::state::model::Model;

@@ -4,7 +4,7 @@ use std::rc::Rc;
 
 use splitbrain_base::lang::Lang;
 use splitbrain_draw::labels;
-use splitbrain_presentation::pace::Pace;
+use splitbrain_narration::pace::Pace;
 use splitbrain_presentation::player::Moment;
 use splitbrain_scenario::link::Comparison;
 use splitbrain_scenario::scenario::ENGINE_EPOCH;

@@ -1,6 +1,6 @@
 //! Going from a value to the event that last changed it.
 
-use splitbrain_presentation::narration::answer::origin_of_change;
+use splitbrain_narration::answer::origin_of_change;
 use splitbrain_presentation::player::{Fact, Moment, Player};
 use splitbrain_presentation::shown::Item;
 use splitbrain_sim::protocol::NodeId;

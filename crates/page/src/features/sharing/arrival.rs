@@ -3,9 +3,9 @@
 use std::rc::Rc;
 
 use splitbrain_catalog as catalog;
+use splitbrain_narration::story::subject::has_story_of_gallery;
 use splitbrain_presentation::dyn_protocol::DynProtocol;
 use splitbrain_presentation::playback::deferred::Deferred;
-use splitbrain_render::story::subject::has_story_of_gallery;
 use splitbrain_scenario::link::Decoded;
 use splitbrain_scenario::link::checksum::sealed_link;
 use splitbrain_scenario::link::reader::Reader;

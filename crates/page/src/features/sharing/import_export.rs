@@ -3,6 +3,7 @@
 use splitbrain_base::chunk::Chunk;
 use splitbrain_catalog::{self as catalog, Decoding};
 use splitbrain_draw::figure::{Drawings, FigureKind};
+use splitbrain_narration::story::resting_time;
 use splitbrain_presentation::comparison;
 use splitbrain_presentation::events::diagram::hideable::Hideable;
 use splitbrain_presentation::export::Format;
@@ -12,7 +13,6 @@ use splitbrain_render::options::{Options, View};
 use splitbrain_render::picture::Picture;
 use splitbrain_render::player::{Playing, Side};
 use splitbrain_render::still::Still;
-use splitbrain_render::story::resting_time;
 use splitbrain_scenario::address::payload_of;
 use splitbrain_scenario::link::comments::without_comments;
 use splitbrain_scenario::link::error::LinkErrorKind;

@@ -3,9 +3,9 @@
 use std::rc::Rc;
 
 use splitbrain_base::lang::{Lang, LocalizedText};
-use splitbrain_presentation::narration::answer::{Answer, Emphasis, Row, RowSentence};
+use splitbrain_narration::answer::{Answer, Emphasis, Row, RowSentence};
+use splitbrain_narration::story::subject::has_story_of_gallery;
 use splitbrain_presentation::player::Moment;
-use splitbrain_render::story::subject::has_story_of_gallery;
 use splitbrain_scenario::annotation::is_annotation;
 use splitbrain_scenario::prediction::is_question;
 use splitbrain_scenario::scenario::Scenario;

@@ -1,7 +1,7 @@
 //! The rows of a run's answer: each step with its time, and what followed it.
 
 use splitbrain_base::lang::StaticText;
-use splitbrain_presentation::narration::answer::{Emphasis, Line, Row, RowSentence};
+use splitbrain_narration::answer::{Emphasis, Line, Row, RowSentence};
 use splitbrain_presentation::player::Moment;
 use yew::prelude::*;
 

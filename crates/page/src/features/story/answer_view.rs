@@ -1,7 +1,7 @@
 //! The lead of a run's answer, above the stage or in the note's place, and the answer's buttons.
 
 use splitbrain_base::lang::{LocalizedText, StaticText};
-use splitbrain_presentation::narration::answer::{Answer, runs_named};
+use splitbrain_narration::answer::{Answer, runs_named};
 use yew::prelude::*;
 
 use crate::features::comparison::{rivals, sides};

@@ -1,6 +1,6 @@
 //! The way from one stop of a story to the next, during which a written note leads its scene.
 
-use splitbrain_presentation::narration::stops::leads_scene;
+use splitbrain_narration::stops::leads_scene;
 use splitbrain_presentation::player::Moment;
 
 use crate::features::figure;

@@ -2,7 +2,7 @@
 //! ended.
 
 use splitbrain_base::text;
-use splitbrain_render::story::cues::is_unmentioned;
+use splitbrain_narration::story::cues::is_unmentioned;
 use splitbrain_sim::protocol::PropertyKind;
 use yew::prelude::*;
 

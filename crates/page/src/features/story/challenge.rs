@@ -2,7 +2,7 @@
 //! answer.
 
 use splitbrain_catalog as catalog;
-use splitbrain_presentation::search_job::Budget;
+use splitbrain_check::search_job::Budget;
 use splitbrain_scenario::challenge::{Challenge, ChallengeStatus, judge};
 use yew::prelude::*;
 

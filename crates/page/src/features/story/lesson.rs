@@ -4,7 +4,7 @@ use splitbrain_catalog as catalog;
 use splitbrain_catalog::lessons::{LessonStep, lesson_steps};
 use splitbrain_catalog::sandboxes::sandbox_of;
 use splitbrain_draw::memo::memo;
-use splitbrain_presentation::narration::first_difference;
+use splitbrain_narration::first_difference;
 use splitbrain_scenario::scenario::Scenario;
 use splitbrain_scenario::validate::ValidScenario;
 use splitbrain_sim::time::Time;

@@ -4,24 +4,24 @@ use std::rc::Rc;
 
 use splitbrain_base::lang::Lang;
 use splitbrain_catalog as catalog;
+use splitbrain_narration::Narration;
+use splitbrain_narration::highlights::Highlights;
+use splitbrain_narration::highlights::latest_input::latest_input_note;
+use splitbrain_narration::story::cues::{
+    is_told_by_timeline, predictions_in, scenes_on_side, side_of,
+};
+use splitbrain_narration::story::explanation::Explain;
+use splitbrain_narration::story::figure_notes;
+pub use splitbrain_narration::story::subject::lesson;
+use splitbrain_narration::story::subject::{
+    self, Subject, ToldRun, entry_of, experiment_of, is_experiment_made,
+};
+use splitbrain_narration::story::telling::{Narrator, Told};
 use splitbrain_presentation::cluster::hidden::Sign;
-use splitbrain_presentation::narration::Narration;
-use splitbrain_presentation::narration::highlights::Highlights;
-use splitbrain_presentation::narration::highlights::latest_input::latest_input_note;
 use splitbrain_presentation::notes::reading::{Named, named_nodes};
 use splitbrain_presentation::notes::told::{Cast, NamedKind, told_messages};
 use splitbrain_presentation::player::{LocalizedText, MessageView, Moment};
 use splitbrain_presentation::text::writer_names::with_ids;
-use splitbrain_render::story::cues::{
-    is_told_by_timeline, predictions_in, scenes_on_side, side_of,
-};
-use splitbrain_render::story::explanation::Explain;
-use splitbrain_render::story::figure_notes;
-pub use splitbrain_render::story::subject::lesson;
-use splitbrain_render::story::subject::{
-    self, Subject, ToldRun, entry_of, experiment_of, is_experiment_made,
-};
-use splitbrain_render::story::telling::{Narrator, Told};
 use splitbrain_scenario::scenario::Scenario;
 use splitbrain_scenario::validate::ValidScenario;
 use splitbrain_sim::protocol::NodeId;

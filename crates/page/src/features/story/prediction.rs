@@ -1,6 +1,6 @@
 //! A question with choices: which one is open, the reader's pick, and what is said of it.
 
-use splitbrain_render::story::cues::Asked;
+use splitbrain_narration::story::cues::Asked;
 use splitbrain_sim::protocol::NodeId;
 use splitbrain_sim::time::Time;
 

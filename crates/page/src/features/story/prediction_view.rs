@@ -1,7 +1,7 @@
 //! The choices of a question, and the words around them.
 
 use splitbrain_base::{text, words};
-use splitbrain_render::story::cues::Asked;
+use splitbrain_narration::story::cues::Asked;
 use yew::prelude::*;
 
 use crate::features::story::note_text::marked;

@@ -1,7 +1,7 @@
 //! The button beside a refusal that turns its rule off.
 
 use splitbrain_base::text;
-use splitbrain_presentation::narration::highlights::refusals::refusal_of;
+use splitbrain_narration::highlights::refusals::refusal_of;
 use splitbrain_presentation::refusal::{Rule, RuleSwitch};
 use yew::prelude::*;
 

@@ -1,11 +1,11 @@
 //! Story playback, which waits at each note until it is read, and stops at a violation.
 
 use splitbrain_catalog as catalog;
-use splitbrain_presentation::narration::highlights::NOTE_MS_MIN;
-use splitbrain_presentation::narration::stops::leads_scene;
+use splitbrain_narration::highlights::NOTE_MS_MIN;
+use splitbrain_narration::stops::leads_scene;
+use splitbrain_narration::story::figure_notes::STOP_SECONDS_MIN;
 use splitbrain_presentation::notes::reading;
 use splitbrain_presentation::player::Moment;
-use splitbrain_render::story::figure_notes::STOP_SECONDS_MIN;
 use splitbrain_scenario::challenge::{ChallengeStatus, judge};
 use splitbrain_sim::time::Time;
 

@@ -2,7 +2,7 @@
 
 use splitbrain_base::lang::StaticText;
 use splitbrain_draw::memo::memo_with_hooks;
-use splitbrain_presentation::narration::ViolationStory;
+use splitbrain_narration::ViolationStory;
 use splitbrain_presentation::notes::Note;
 use splitbrain_sim::protocol::PropertyKind;
 use yew::functional::Hook;

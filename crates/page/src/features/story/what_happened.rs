@@ -1,8 +1,8 @@
 //! "What happened": the most important events up to the playhead, or in the end the run's answer.
 
 use splitbrain_draw::memo::memo;
-use splitbrain_presentation::narration::highlights::refusals::refusal_of;
-use splitbrain_presentation::narration::highlights::{Highlight, Rank};
+use splitbrain_narration::highlights::refusals::refusal_of;
+use splitbrain_narration::highlights::{Highlight, Rank};
 use yew::prelude::*;
 
 use crate::features::story::{answer_rows, answer_view, strings as words};

@@ -6,11 +6,12 @@ use std::rc::Rc;
 use splitbrain_base::chunk::File;
 use splitbrain_base::lang::LocalizedText;
 use splitbrain_catalog as catalog;
-use splitbrain_render::story::subject::has_story_of_gallery;
+use splitbrain_experiment_runs::{Repetition, repeat};
+use splitbrain_narration::story::subject::has_story_of_gallery;
 use splitbrain_scenario::text::{Diagnostic, LINK_KEY, link_with_text, text_of_link};
 use splitbrain_scenario::validate::ValidScenario;
 use splitbrain_sim::time::Time;
-use splitbrain_steps::{Repetition, Source, absent, amend, print, repeat};
+use splitbrain_steps::{Source, absent, amend, print};
 
 use crate::features::editor::update::DEBOUNCE_MS;
 use crate::features::notices::problems;

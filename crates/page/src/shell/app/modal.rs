@@ -6,7 +6,7 @@ use splitbrain_base::lang::StaticText;
 use splitbrain_catalog as catalog;
 use splitbrain_draw::figure::Drawings;
 use splitbrain_draw::memo::memo;
-use splitbrain_render::story::subject::has_story_of_gallery;
+use splitbrain_narration::story::subject::has_story_of_gallery;
 use splitbrain_scenario::comparison;
 use splitbrain_scenario::text::text_of_link;
 use yew::prelude::*;

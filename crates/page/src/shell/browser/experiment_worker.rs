@@ -4,8 +4,8 @@
 use std::cell::RefCell;
 use std::rc::Rc;
 
-use splitbrain_catalog::{self as catalog, ExperimentDecoding};
 use splitbrain_experiment::valid::ValidExperiment;
+use splitbrain_experiment_runs::{ExperimentDecoding, decode_experiment, measure_batch};
 use splitbrain_presentation::export::worker_message::{decode, encode};
 use wasm_bindgen::JsCast;
 use wasm_bindgen::closure::Closure;
@@ -41,15 +41,14 @@ impl Server {
             Request::Open { link } => self.open(link),
             Request::Run { batch, wanted } => {
                 let experiment = self.experiment.borrow();
-                let rows =
-                    experiment.as_ref().map(|it| catalog::measure_batch(it, &batch, &wanted));
+                let rows = experiment.as_ref().map(|it| measure_batch(it, &batch, &wanted));
                 self.post(&rows.and_then(Result::ok).map_or(Reply::Unable, Reply::Rows));
             }
         }
     }
 
     fn open(self: Rc<Server>, link: String) {
-        match catalog::decode_experiment(&link) {
+        match decode_experiment(&link) {
             Ok(ExperimentDecoding::Done(experiment)) => {
                 self.experiment.replace(Some(experiment));
                 self.post(&Reply::Idle);

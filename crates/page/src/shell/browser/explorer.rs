@@ -4,7 +4,7 @@
 use std::cell::{Cell, RefCell};
 use std::rc::{Rc, Weak};
 
-use splitbrain_presentation::search_job::{SearchReport, SearchRequest};
+use splitbrain_check::search_job::{SearchReport, SearchRequest};
 use wasm_bindgen::closure::Closure;
 use web_sys::Worker;
 

@@ -19,13 +19,13 @@ use splitbrain_base::chunk;
 use splitbrain_base::chunk::{Chunk, File};
 use splitbrain_catalog as catalog;
 use splitbrain_catalog::own_scripts::MISTAKES;
+use splitbrain_check::search_job::{SearchReport, SearchRequest};
 use splitbrain_draw::figure::Drawings;
 use splitbrain_draw::spacetime::WindowRequest;
 use splitbrain_import::DecodedFile;
 use splitbrain_presentation::dyn_protocol::DynProtocol;
 use splitbrain_presentation::playback::deferred::{Analysis, Deferred, Inspection};
 use splitbrain_presentation::player::LocalizedText;
-use splitbrain_presentation::search_job::{SearchReport, SearchRequest};
 use splitbrain_search::glossary::{anchor_of, definition, mentions};
 
 use crate::features::comparison::{self, side_rows};
@@ -144,7 +144,7 @@ chunk! {
             glossary: Glossary { mentions, anchor_of },
         },
         styles: styles!("panels", "tools", "answer", "writing", "explore", "foreign", "paper"),
-        explain: splitbrain_render::story::explanation::EXPLAIN,
+        explain: splitbrain_narration::story::explanation::EXPLAIN,
         open_text: input::text,
         open_file: input::file,
         open_files: input::files,

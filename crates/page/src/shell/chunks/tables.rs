@@ -6,11 +6,11 @@ use splitbrain_draw::grid::figure::GridDrawings;
 use splitbrain_draw::spacetime::aim::Target;
 use splitbrain_draw::spacetime::{FaultMark, WindowRequest};
 use splitbrain_import::trace::read::Source;
+use splitbrain_narration::story::explanation::Explain;
 use splitbrain_presentation::dyn_protocol::DynProtocol;
 use splitbrain_presentation::events::diagram::content::Content;
 use splitbrain_presentation::playback::deferred::{Analysis, Inspection};
 use splitbrain_presentation::player::{LocalizedText, Picture, Player};
-use splitbrain_render::story::explanation::Explain;
 use splitbrain_scenario::scenario::Scenario;
 
 use crate::features::lanes::next_break::NextBreak;

@@ -6,7 +6,7 @@ use std::cell::{Cell, RefCell};
 use std::collections::VecDeque;
 use std::rc::Rc;
 
-use splitbrain_render::story::telling::Narrator;
+use splitbrain_narration::story::telling::Narrator;
 use yew::Html;
 
 use crate::features::playback::update::check_provenance;

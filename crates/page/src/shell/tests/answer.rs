@@ -1,7 +1,7 @@
 //! A link to somebody's own run opens at its answer.
 
 use splitbrain_base::lang::Lang;
-use splitbrain_presentation::narration::answer::Row;
+use splitbrain_narration::answer::Row;
 use splitbrain_sim::fault::Fault;
 use splitbrain_sim::protocol::NodeId;
 use splitbrain_sim::time::Time;

@@ -1,10 +1,10 @@
 //! Edited runs grow until they settle or are stuck, and sandboxes never end.
 
 use splitbrain_catalog as catalog;
-use splitbrain_presentation::narration::ending::Ending;
+use splitbrain_narration::ending::Ending;
+use splitbrain_narration::story::explanation::EXPLAIN;
 use splitbrain_presentation::verdict::settling::EndState;
 use splitbrain_render::open::{Opened, open_link};
-use splitbrain_render::story::explanation::EXPLAIN;
 use splitbrain_sim::fault::{Fault, TimedFault};
 use splitbrain_sim::protocol::NodeId;
 use splitbrain_sim::time::Time;

@@ -1,8 +1,8 @@
 //! The playback of a figure in somebody's page.
 
 use splitbrain_draw::figure::Drawings;
+use splitbrain_narration::story::figure_notes;
 use splitbrain_presentation::notes::reading;
-use splitbrain_render::story::figure_notes;
 use splitbrain_scenario::json::Json;
 use splitbrain_scenario_testkit::runs::link_of;
 use splitbrain_sim::time::Time;

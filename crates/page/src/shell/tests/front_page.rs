@@ -1,7 +1,7 @@
 //! The run on the front page, and the addresses that the page links to.
 
+use splitbrain_narration::story::explanation::EXPLAIN;
 use splitbrain_presentation::cluster::roles::RoleStyle;
-use splitbrain_render::story::explanation::EXPLAIN;
 
 use super::headless::Page;
 use super::*;

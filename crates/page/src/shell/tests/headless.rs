@@ -7,9 +7,9 @@ use std::pin::pin;
 use std::rc::{Rc, Weak};
 use std::task::{Context, Poll, Waker};
 
+use splitbrain_check::search_job::SearchRequest;
 use splitbrain_draw::surface::{Local, Surface, SurfaceHandle};
 use splitbrain_presentation::player::InFlightMessage;
-use splitbrain_presentation::search_job::SearchRequest;
 use splitbrain_scenario::comparison::ROWS_MAX;
 use splitbrain_scenario::scenario::Scenario;
 use splitbrain_sim::time::Time;

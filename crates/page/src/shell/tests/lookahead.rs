@@ -1,7 +1,7 @@
 //! The keyframes that the compositor gets are what play then does.
 
 use splitbrain_draw::glide::KEYFRAME_MS;
-use splitbrain_render::story::explanation::EXPLAIN;
+use splitbrain_narration::story::explanation::EXPLAIN;
 use splitbrain_sim::time::Time;
 
 use super::headless::Page;

@@ -3,7 +3,7 @@
 use splitbrain_catalog::lessons::lesson_steps;
 use splitbrain_catalog::sandboxes::sandboxes;
 use splitbrain_catalog::{self as catalog, PROTOCOLS};
-use splitbrain_presentation::narration::first_difference;
+use splitbrain_narration::first_difference;
 use splitbrain_presentation::text::words::property_name;
 use splitbrain_presentation::topics::ring_data::RingChange;
 use splitbrain_protocols::lessons::{EXPECTED as LESSON_CLAIMS, LESSONS};

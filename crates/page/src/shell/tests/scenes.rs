@@ -1,8 +1,8 @@
 //! A written note leads its scene, and its messages stay at its stop.
 
 use splitbrain_catalog as catalog;
+use splitbrain_narration::story::cues::{cast_of, cues};
 use splitbrain_presentation::player::{InFlightMessage, MessageEnd};
-use splitbrain_render::story::cues::{cast_of, cues};
 
 use super::headless::Page;
 use super::story::{update, wait};

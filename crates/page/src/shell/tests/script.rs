@@ -2,7 +2,7 @@
 
 use std::rc::Rc;
 
-use splitbrain_presentation::search_job::{Outcome, SearchReport};
+use splitbrain_check::search_job::{Outcome, SearchReport};
 use splitbrain_sim::fault::Fault;
 use splitbrain_sim::protocol::NodeId;
 use splitbrain_sim::time::Time;

@@ -3,7 +3,7 @@
 use std::rc::Rc;
 
 use splitbrain_base::lang::{Lang, LocalizedText};
-use splitbrain_render::story::explanation::EXPLAIN;
+use splitbrain_narration::story::explanation::EXPLAIN;
 use splitbrain_scenario::scenario::StoryNote;
 use splitbrain_scenario_testkit::runs;
 use splitbrain_sim::time::Time;

@@ -6,6 +6,7 @@ use splitbrain_catalog as catalog;
 use splitbrain_experiment::fixed::Fixed;
 use splitbrain_experiment::tied;
 use splitbrain_experiment::vary::{Variable, VariableKind};
+use splitbrain_experiment_runs::set_fixed;
 use yew::prelude::*;
 
 use crate::features::notices::problems::sentence;
@@ -20,8 +21,7 @@ impl Form {
         let Some(fixed) = self.fixed.get_mut(row) else { return Ok(()) };
         let why = match values::parse(Some(&fixed.variable.kind), &ungrouped(text)).as_deref() {
             Ok([value]) => {
-                let Err(error) = catalog::experiments::set_fixed(fixed, value, &mut self.draft)
-                else {
+                let Err(error) = set_fixed(fixed, value, &mut self.draft) else {
                     fixed.variable.present.clone_from(value);
                     self.tie_defaults(Field::Fixed(row));
                     return Ok(());

@@ -5,8 +5,7 @@ use std::rc::Rc;
 
 use splitbrain_base::chunk::File;
 use splitbrain_base::lang::{LocalizedText, StaticText};
-use splitbrain_catalog::experiments::validate_experiment;
-use splitbrain_catalog::{self as catalog, ExperimentDecoding};
+use splitbrain_catalog as catalog;
 use splitbrain_experiment::chaos::{Chaos, Outage};
 use splitbrain_experiment::experiment::{Experiment, Vary};
 use splitbrain_experiment::fixed::Fixed;
@@ -17,6 +16,7 @@ use splitbrain_experiment::roles::LEADER;
 use splitbrain_experiment::statistics::Statistic;
 use splitbrain_experiment::valid::ValidExperiment;
 use splitbrain_experiment::vary::{Variable, VariableKind};
+use splitbrain_experiment_runs::{ExperimentDecoding, validate_experiment, variables};
 use splitbrain_presentation::measures::{Measure, Unit};
 use splitbrain_presentation::player::ClusterInfo;
 use splitbrain_scenario::comparison;
@@ -94,7 +94,7 @@ pub fn key_of(field: Field) -> &'static str {
 impl Form {
     pub fn new(experiment: &ValidExperiment) -> Form {
         let player = catalog::open(&experiment.scenario).ok();
-        let mut variables = catalog::variables(&experiment.scenario).unwrap_or_default();
+        let mut variables = variables(&experiment.scenario).unwrap_or_default();
         // Links need these keys, but they are no choice of a design.
         variables.retain(|it| ![CUTS.key, ME.key].contains(&it.key.as_str()));
         variables.retain(|Variable { key, kind, .. }| match (kind, &player) {

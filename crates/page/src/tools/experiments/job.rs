@@ -6,12 +6,12 @@ use std::rc::Rc;
 
 use serde::{Deserialize, Serialize};
 use splitbrain_base::lang::LocalizedText;
-use splitbrain_catalog as catalog;
 use splitbrain_experiment::experiment::Experiment;
 use splitbrain_experiment::sweep::{Progress, Sweep};
 use splitbrain_experiment::table::Batch;
 use splitbrain_experiment::tuner::Tuner;
 use splitbrain_experiment::valid::ValidExperiment;
+use splitbrain_experiment_runs::run_measurement;
 use splitbrain_presentation::dyn_protocol::DynProtocol;
 use splitbrain_presentation::measures::{Measure, Measurement, Row};
 
@@ -253,7 +253,7 @@ impl SlicedRun {
         let batch = job.next_batch_of(1)?;
         let setting = batch.setting;
         let seed = batch.seeds.start;
-        match catalog::experiments::run_measurement(&job.experiment, setting, seed, &job.wanted()) {
+        match run_measurement(&job.experiment, setting, seed, &job.wanted()) {
             Ok(run) => Some(SlicedRun { job: shared.clone(), work: Some((batch, run)) }),
             Err(error) => {
                 job.fail(batch, sentence(&error.message()));

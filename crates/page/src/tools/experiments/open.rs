@@ -3,7 +3,7 @@
 
 use splitbrain_base::lang::LocalizedText;
 use splitbrain_base::localized;
-use splitbrain_catalog::{self as catalog, ExperimentDecoding};
+use splitbrain_catalog as catalog;
 use splitbrain_experiment::error::ExperimentError;
 use splitbrain_experiment::experiment::Experiment;
 use splitbrain_experiment::findings::forces_timeout;
@@ -11,13 +11,16 @@ use splitbrain_experiment::link::is_experiment;
 use splitbrain_experiment::plot::Mark;
 use splitbrain_experiment::valid::ValidExperiment;
 use splitbrain_experiment::{one_run, tied};
+use splitbrain_experiment_runs::{
+    ExperimentDecoding, Repetition, decode_experiment, experiment_of, read_experiment,
+    resolve_roles, validate_experiment,
+};
 use splitbrain_scenario::link;
 use splitbrain_scenario::scenario::Scenario;
 use splitbrain_scenario::text::Diagnostic;
 use splitbrain_scenario::typed::link_fixes_length;
 use splitbrain_scenario::validate::ValidScenario;
 use splitbrain_sim::time::Time;
-use splitbrain_steps::Repetition;
 
 use crate::features::edits::run_length;
 use crate::features::notices::problems;
@@ -37,7 +40,7 @@ pub fn link(model: &mut Model, payload: &str) -> Outcome {
     if !is_experiment(payload) {
         return run_with_roles(model, payload);
     }
-    let experiment = match catalog::decode_experiment(payload) {
+    let experiment = match decode_experiment(payload) {
         Ok(ExperimentDecoding::Done(experiment)) => experiment,
         Ok(ExperimentDecoding::NeedsChunk(file)) => return Err(file),
         Err(error) => return Ok(fail(model, problems::sentence(&error.message()), None, payload)),
@@ -50,7 +53,7 @@ pub fn link(model: &mut Model, payload: &str) -> Outcome {
 
 fn run_with_roles(model: &mut Model, payload: &str) -> Outcome {
     let read = one_run::read(payload, &catalog::protocols());
-    match read.and_then(|(scenario, aimed)| catalog::experiments::resolve_roles(scenario, &aimed)) {
+    match read.and_then(|(scenario, aimed)| resolve_roles(scenario, &aimed)) {
         Ok(scenario) => {
             model.show_run(false);
             let cmds = open_fresh(model, scenario, None);
@@ -119,7 +122,7 @@ pub fn enter(model: &mut Model, written: Option<String>) -> Vec<Cmd> {
     let edited =
         state.filter(|state| state.left_for.is_some() && state.left_for == model.story.opened);
     let experiment = match (story, &written) {
-        (Some(story), _) => catalog::read_experiment(&story.link()),
+        (Some(story), _) => read_experiment(&story.link()),
         (None, Some(link)) => written_experiment(link),
         (None, None) => edited
             .and_then(|state| carried_over(state, &whole))
@@ -193,7 +196,7 @@ fn carried_over(state: &State, scenario: &ValidScenario) -> Option<ValidExperime
 }
 
 fn first_experiment(scenario: &ValidScenario) -> Result<ValidExperiment, ExperimentError> {
-    let experiment = catalog::experiment_of(scenario)?;
+    let experiment = experiment_of(scenario)?;
     let ties_spread = scenario.base.is_none()
         && scenario.params.changed().any(|(key, _)| key == tied::ELECTION)
         && tied::has_usual_spread(scenario, &catalog::protocols());
@@ -202,7 +205,7 @@ fn first_experiment(scenario: &ValidScenario) -> Result<ValidExperiment, Experim
 }
 
 fn written_experiment(link: &str) -> Result<ValidExperiment, ExperimentError> {
-    let experiment = catalog::read_experiment(link)?;
+    let experiment = read_experiment(link)?;
     Ok(checked(with_first_runs(&experiment)).unwrap_or(experiment))
 }
 
@@ -213,7 +216,7 @@ fn with_first_runs(experiment: &ValidExperiment) -> Experiment {
 }
 
 fn checked(experiment: Experiment) -> Option<ValidExperiment> {
-    match catalog::experiments::validate_experiment(experiment) {
+    match validate_experiment(experiment) {
         Ok(ExperimentDecoding::Done(experiment)) => Some(experiment),
         _ => None,
     }

@@ -1,8 +1,8 @@
 //! The plots of the open experiment, and the band that says what they show.
 
 use splitbrain_base::lang::StaticText;
-use splitbrain_draw::plots::Plot;
 use splitbrain_experiment::plot::PlotKind;
+use splitbrain_plots::Plot;
 use yew::prelude::*;
 
 use crate::state::experiments::ExperimentMsg;

@@ -2,10 +2,10 @@
 
 use splitbrain_base::localized;
 use splitbrain_draw::figure::WIDTH;
-use splitbrain_draw::plots::PlotFigure;
 use splitbrain_experiment::csv;
 use splitbrain_experiment::experiment::Experiment;
 use splitbrain_experiment::plot::PlotKind;
+use splitbrain_plots::PlotFigure;
 use splitbrain_scenario::link::comments::without_comments;
 
 use crate::features::sharing::exports::refuse;

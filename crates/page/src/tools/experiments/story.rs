@@ -4,6 +4,7 @@ use splitbrain_base::lang::StaticText;
 use splitbrain_catalog as catalog;
 use splitbrain_experiment::experiment::Experiment;
 use splitbrain_experiment::valid::ValidExperiment;
+use splitbrain_experiment_runs::read_experiment;
 use splitbrain_scenario::gallery::{ExperimentStory, Variation};
 use splitbrain_scenario::scenario::Scenario;
 
@@ -17,7 +18,7 @@ impl Story {
     /// The story of the gallery entry that an experiment's scenario was made from.
     pub fn of(experiment: &Experiment) -> Option<Story> {
         let texts = catalog::experiment_story(experiment.scenario.base?)?;
-        let read = |link: String| catalog::read_experiment(&link).ok();
+        let read = |link: String| read_experiment(&link).ok();
         let varied = texts.variation_link().and_then(read);
         Some(Story { texts, original: read(texts.link())?, varied })
     }

@@ -6,6 +6,7 @@ use splitbrain_experiment::csv;
 use splitbrain_experiment::plot::Mark;
 use splitbrain_experiment::sweep::Sweep;
 use splitbrain_experiment::vary::VariableKind;
+use splitbrain_experiment_runs::{read_experiment, run_batch};
 use splitbrain_sim::fault::Fault;
 use splitbrain_sim::protocol::NodeId;
 
@@ -102,10 +103,10 @@ fn the_saved_table_has_every_measure_although_the_plotted_runs_stop_early() {
     assert_eq!(send(&mut model, ExperimentMsg::SaveAsked { plot: None }), [Cmd::RunExperiment]);
     assert_eq!(state(&model).job.borrow().stage(), Stage::Checking);
     let (_, cmds) = work(&mut model, usize::MAX);
-    let experiment = catalog::read_experiment(ELECTIONS).unwrap();
+    let experiment = read_experiment(ELECTIONS).unwrap();
     let mut sweep = Sweep::new(&experiment);
     while let Some(batch) = sweep.next_batch() {
-        sweep.accept(&batch, catalog::run_batch(&experiment, &batch).unwrap());
+        sweep.accept(&batch, run_batch(&experiment, &batch).unwrap());
     }
     let name = "raft-leader.csv".to_string();
     let text = csv::write(&experiment, sweep.table());

@@ -3,10 +3,10 @@
 use std::rc::Rc;
 
 use splitbrain_base::lang::{Lang, StaticText};
+use splitbrain_check::search_job::{Budget, Limits, Outcome, SearchReport};
 use splitbrain_draw::memo::memo_with_hooks;
 use splitbrain_draw::ring_labels::grouped;
 use splitbrain_presentation::player::ClusterInfo;
-use splitbrain_presentation::search_job::{Budget, Limits, Outcome, SearchReport};
 use splitbrain_render::words::rule_off;
 use splitbrain_scenario::scenario::Scenario;
 use splitbrain_sim::time::Time;

@@ -1,8 +1,8 @@
 //! The entry points of the `explore` chunk. They run a search, in a worker or in the page, and
 //! serialise its requests and reports for messages between the two.
 
-use splitbrain_catalog as catalog;
-use splitbrain_presentation::search_job::{Job, SearchReport, SearchRequest};
+use splitbrain_check::search_job::{Job, SearchReport, SearchRequest};
+use splitbrain_check::{rule_search, search_violation};
 use splitbrain_scenario::scenario::Scenario;
 use splitbrain_scenario::validate::ValidScenario;
 
@@ -32,7 +32,7 @@ pub fn begin(request: SearchRequest, links: &'static ScenarioLinks) -> Work {
     };
     let protocol = *scenario.info();
     let begin = move |scope, settings| {
-        catalog::search_violation(&scenario, scope, settings).map_err(|error| error.to_string())
+        search_violation(&scenario, scope, settings).map_err(|error| error.to_string())
     };
     let mut job = Job::new(request, Box::new(begin), links.write);
 
@@ -40,8 +40,7 @@ pub fn begin(request: SearchRequest, links: &'static ScenarioLinks) -> Work {
         let mut report = job.work(now_ms, for_ms);
         if report.outcome.is_over() {
             let rules = report.check.unshown_rules().iter();
-            report.rule_searches =
-                rules.filter_map(|it| catalog::rule_search(&protocol, it)).collect();
+            report.rule_searches = rules.filter_map(|it| rule_search(&protocol, it)).collect();
         }
         report
     })

@@ -3,16 +3,14 @@
 use splitbrain_base::lang::{Lang, StaticText};
 use splitbrain_base::prose::sentence;
 use splitbrain_base::{text, words};
+use splitbrain_check::model_check::details::{Caution, Explanation};
+use splitbrain_check::model_check::report::{Expectation, PropertyResult, Unchecked, Verdict};
+use splitbrain_check::model_check::verdict_line::Overall;
+use splitbrain_check::model_check::words as check_words;
+use splitbrain_check::search_job::{Budget, Escape, Outcome, Reductions, SearchTask};
 use splitbrain_draw::ring_labels::grouped;
-use splitbrain_presentation::model_check::details::{Caution, Explanation};
-use splitbrain_presentation::model_check::report::{
-    Expectation, PropertyResult, Unchecked, Verdict,
-};
-use splitbrain_presentation::model_check::verdict_line::Overall;
-use splitbrain_presentation::model_check::words as check_words;
 use splitbrain_presentation::player::LocalizedText;
 use splitbrain_presentation::script::warning::RuleOff;
-use splitbrain_presentation::search_job::{Budget, Escape, Outcome, Reductions, SearchTask};
 use splitbrain_sim::world::action::{FaultBudget, UNBOUNDED};
 
 use crate::state::explorer::{Task, ViolationShare, inevitable_from};

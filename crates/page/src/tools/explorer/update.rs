@@ -4,8 +4,8 @@ use std::rc::Rc;
 
 use splitbrain_base::lang::Lang;
 use splitbrain_catalog as catalog;
-use splitbrain_presentation::model_check::report::Verdict;
-use splitbrain_presentation::search_job::{Budget, SearchReport, SearchRequest, SearchTask};
+use splitbrain_check::model_check::report::Verdict;
+use splitbrain_check::search_job::{Budget, SearchReport, SearchRequest, SearchTask};
 use splitbrain_scenario::scenario::Scenario;
 use splitbrain_sim::time::Time;
 

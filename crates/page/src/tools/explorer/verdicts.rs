@@ -2,10 +2,10 @@
 //! editor both show them.
 
 use splitbrain_base::lang::{StaticText, name_and_meaning};
+use splitbrain_check::model_check::counterexample::Counterexample;
+use splitbrain_check::model_check::details::Caution;
+use splitbrain_check::model_check::report::{Expectation, PropertyResult, Verdict};
 use splitbrain_draw::memo::memo;
-use splitbrain_presentation::model_check::counterexample::Counterexample;
-use splitbrain_presentation::model_check::details::Caution;
-use splitbrain_presentation::model_check::report::{Expectation, PropertyResult, Verdict};
 use splitbrain_presentation::verdict::checks::Check;
 use yew::prelude::*;
 

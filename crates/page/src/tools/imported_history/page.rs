@@ -5,8 +5,8 @@ use std::any::Any;
 
 use splitbrain_base::lang::Lang;
 use splitbrain_draw::memo::memo;
+use splitbrain_import::history::layout::time_text;
 use splitbrain_import::history::read::End;
-use splitbrain_layout::history::time_text;
 use yew::prelude::*;
 
 use crate::features::notices::banner::banner;

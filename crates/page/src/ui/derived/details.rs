@@ -3,7 +3,7 @@
 
 use std::rc::Rc;
 
-use splitbrain_presentation::narration::causes::with_causes;
+use splitbrain_narration::causes::with_causes;
 use splitbrain_presentation::notes::told::keep_delivered;
 use splitbrain_presentation::notes::unsent::crash_of_drop;
 use splitbrain_presentation::player::{EventView, Moment};

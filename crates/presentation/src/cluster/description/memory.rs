@@ -134,7 +134,7 @@ pub fn complete(count: &mut Count, node: NodeId, reply: &dyn Fn() -> Option<(Nod
 }
 
 /// Whether a node that crashes before it sends these messages has asked nobody for a count.
-pub(crate) fn is_unasked(count: &Count, node: NodeId, unsent: &[MessageView]) -> bool {
+pub fn is_unasked(count: &Count, node: NodeId, unsent: &[MessageView]) -> bool {
     let is_unsent = |asked: &NodeId| unsent.iter().any(|message| message.name.to == *asked);
     !unsent.is_empty() && count.asked.iter().all(|asked| *asked == node || is_unsent(asked))
 }

@@ -214,12 +214,7 @@ fn delivery(message: &MessageView, at: Moment) -> Option<u32> {
 }
 
 /// The log index of the entry from `origin` that `server` appended in `event`, if it appended one.
-pub(crate) fn appended_at(
-    player: &dyn Player,
-    event: u32,
-    server: NodeId,
-    origin: Origin,
-) -> Option<u32> {
+pub fn appended_at(player: &dyn Player, event: u32, server: NodeId, origin: Origin) -> Option<u32> {
     let last_after = |applied| {
         let logs = player.log().logs(Moment { applied, time: Time::ZERO })?;
         let log = logs.servers.iter().find(|log| log.node == server)?;

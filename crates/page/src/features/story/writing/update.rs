@@ -3,7 +3,7 @@
 
 use splitbrain_base::lang::{Lang, LocalizedText};
 use splitbrain_catalog as catalog;
-use splitbrain_render::story::subject::has_story_of_gallery;
+use splitbrain_narration::story::subject::has_story_of_gallery;
 use splitbrain_scenario::annotation::{is_annotated, is_written};
 use splitbrain_scenario::prediction::is_question;
 use splitbrain_scenario::scenario::{Scenario, Story, StoryNote};

@@ -1,0 +1,65 @@
+//! Highlights for what a picture does not show of a fault: that it has no effect, or that the
+//! message that it delayed arrives.
+
+use splitbrain_base::lang::{Lang, LocalizedText};
+use splitbrain_base::localized;
+use splitbrain_presentation::events::lanes::At;
+use splitbrain_presentation::player::{FaultOutcome, Player};
+use splitbrain_presentation::text::fault_words::describe_both;
+use splitbrain_presentation::text::words::{ms, name};
+use splitbrain_sim::fault::Fault;
+
+use crate::highlights::{Highlight, Rank, Topic};
+
+/// The highlight of an event whose fault finds nothing to act on.
+pub(super) fn none(player: &dyn Player, all: &[FaultOutcome], at: At) -> Option<Highlight> {
+    let fault = &all.get(player.event(at.event, Lang::En)?.fault? as usize)?.fault;
+    // A crash before sending is a plain one on a side of a comparison that has nothing to send.
+    if let Fault::Drop { message } = fault
+        && all.iter().any(|it| it.at == at.time && it.fault == Fault::Crash { node: message.from })
+    {
+        return None;
+    }
+    let what = describe_both(player.cluster(), fault);
+    let title = localized!("The fault “{}” has no effect", "故障“{}”未生效", what);
+    let why = match fault {
+        Fault::Crash { .. } | Fault::TearWrite { .. } | Fault::Pause { .. } => {
+            localized!("The node is not running", "该节点没有在运行")
+        }
+        Fault::Restart { .. } | Fault::RestartDiskLost { .. } => {
+            localized!("The node has not crashed", "该节点没有崩溃")
+        }
+        Fault::Drop { .. }
+        | Fault::Delay { .. }
+        | Fault::Duplicate { .. }
+        | Fault::Corrupt { .. } => {
+            localized!("That message is not on the network", "该消息不在网络上")
+        }
+        _ => LocalizedText::default(),
+    };
+    let topic = Topic::MessageFault(title.clone());
+    let highlight = Highlight::new(at, Rank::Fault, title, why.clone());
+    Some(Highlight { is_benign: true, topic, effect: why, ..highlight })
+}
+
+/// The ids of the messages that faults delay.
+pub(super) fn delayed_messages(player: &dyn Player, all: &[FaultOutcome]) -> Vec<u32> {
+    let delays = all.iter().filter(|it| matches!(it.fault, Fault::Delay { .. }));
+    delays.filter_map(|it| player.event_messages(it.event?).0).collect()
+}
+
+/// The highlight of a delivery, if its message is one of the `delayed`.
+pub(super) fn late_arrival(player: &dyn Player, delayed: &[u32], at: At) -> Option<Highlight> {
+    let id = player.event_messages(at.event).0.filter(|id| delayed.contains(id))?;
+    let message = player.message(id)?;
+    let cluster = player.cluster();
+    let kind = cluster.message_kinds.get(usize::from(message.kind))?.name;
+    let (from, to) = (name(cluster, message.name.from), name(cluster, message.name.to));
+    let flight = ms(at.time.since(message.sent_at));
+    let title = localized!(
+        "{from}’s delayed {kind} reaches {to} after {flight} ms",
+        "{from} 的 {kind} 在路上耽搁了，经过 {flight} ms 才到达 {to}"
+    );
+    let highlight = Highlight::new(at, Rank::Fault, title, LocalizedText::default());
+    Some(Highlight { topic: Topic::LateArrival, ..highlight })
+}
