@@ -161,6 +161,7 @@ pub fn operation(id: &str, bar: &OperationBar) -> Html {
         bar.is_unjudged.then_some("unjudged")
     );
     let ends = bar.end_lines();
+
     html! {
         <g key={bar.operation} {class}>
             <rect

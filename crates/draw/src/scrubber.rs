@@ -66,6 +66,7 @@ pub fn scrubber(props: ScrubberProps) -> Html {
 fn use_scrubber(props: &ScrubberProps) -> Html {
     let element = use_node_ref();
     let held = use_state(|| false);
+
     // An endless run grows as the handle nears its end, and the folds of a long run follow the
     // playhead. Neither must move the track under a drag.
     let kept = use_mut_ref(|| (props.until, TimeScale::default()));
@@ -74,6 +75,7 @@ fn use_scrubber(props: &ScrubberProps) -> Html {
     }
     let (until, scale) = kept.borrow().clone();
     let props = &ScrubberProps { scale, ..props.clone() };
+
     let seek = {
         let (surface, element) = (props.surface.clone(), element.clone());
         let (on_seek, scale) = (props.on_seek.clone(), props.scale.clone());
@@ -84,6 +86,7 @@ fn use_scrubber(props: &ScrubberProps) -> Html {
             on_seek.emit(scale.time(Time((share * length.us() as f64).round() as u64)));
         }
     };
+
     let pressed = use_mut_ref(|| None);
     let down = {
         let (surface, element) = (props.surface.clone(), element.clone());
@@ -104,9 +107,11 @@ fn use_scrubber(props: &ScrubberProps) -> Html {
         let held = held.clone();
         move |_: PointerEvent| held.set(false)
     };
+
     let place = |time: Time| percent(props.scale.shown(time), props.scale.shown(until));
     let (now, known) = (place(props.time), place(props.simulated));
     let gliding = props.glide.as_ref().map(|it| (it.draw)(&it.glide, props, until));
+
     html! {
         <div
             ref={element} class={classes!("scrubber", (*held).then_some("held"))} role="slider"

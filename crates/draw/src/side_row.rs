@@ -56,6 +56,7 @@ pub fn lanes(side: &RowLanes, axes: &Axes) -> Html {
     let now = axes.along(side.now);
     let upright = |x: f64| line(Point::new(x, 5.0), Point::new(x, height - 5.0));
     let broken = culprits(side.judged, side.at);
+
     html! {
         <svg width={px(width)} height={px(height)}>
             { for bands.iter().map(|(kind, rect)| area(rect, match kind {
@@ -95,11 +96,14 @@ fn lane(side: &RowLanes, axes: &Axes, lane: &RowLane) -> Html {
     let RowLane { node, y, is_client, ground } = lane;
     let name = side.cluster.nodes.get(node.index()).map_or("", |node| &node.name).to_string();
     let node = *node;
+
     let right = if side.has_tool { ground.right } else { axes.start };
     let hit = Rect { left: 0.0, right, ..*ground };
+
     let (on_click, on_key) = (side.on_node.clone(), side.on_node.clone());
     let is_selected = side.selected == Some(node);
     let class = classes!("lane-name", (!is_client).then_some("small"));
+
     html! {
         <>
             <path
@@ -134,6 +138,7 @@ fn bar(side: &RowLanes, bar: &RowBar, is_broken: bool) -> Html {
     let is_picked = side.selected_event.is_some_and(|one| one == event || one == asked);
     let on_event = side.on_event.clone();
     let Rect { right, top, bottom, .. } = bar.rect;
+
     let class = classes!(
         "brief",
         bar.is_late.then_some("waited"),

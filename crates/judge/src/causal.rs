@@ -82,6 +82,7 @@ fn edges_within_sessions(history: &History, level: Level) -> Vec<Edge> {
             edges.push(Edge { from, to, since });
         }
     };
+
     // By key: the last session with a response, and its last completed operation.
     let mut last_on_key = vec![(NONE, NONE); history.keys as usize];
     for (operations, session) in history.sessions.iter().zip(0..) {

@@ -86,8 +86,10 @@ impl WatchedClients {
         if before.as_ref() == now {
             return Vec::new();
         }
+
         let steps = Session::steps(before.as_ref(), now);
         *before = now.cloned();
+
         let mut broken = Vec::new();
         for step in steps {
             match step {

@@ -102,12 +102,14 @@ impl<'a> Lanes<'a> {
         for operation in &history.responded {
             is_found[history.accesses[*operation as usize].version as usize] = true;
         }
+
         let mut lanes = Lanes {
             history,
             indices: vec![(NONE, NONE); history.accesses.len()],
             count: history.sessions.len(),
             writes: vec![BTreeMap::new(); history.keys as usize],
         };
+
         let mut lengths = vec![0; lanes.count];
         for operation in history.sessions.iter().flatten().copied() {
             let access = history.accesses[operation as usize];
@@ -126,6 +128,7 @@ impl<'a> Lanes<'a> {
                 lanes.writes[access.key as usize].entry(lane).or_default().push(operation);
             }
         }
+
         lanes.count = lengths.len();
         lanes
     }
@@ -161,6 +164,7 @@ impl<'a> Lanes<'a> {
             one != other && pasts[other as usize * self.count + lane as usize] > index
         };
         let mut add = |from, to| edges.push(Edge { from, to, since: 0 });
+
         for read in self.history.responded.iter().copied() {
             let access = self.history.accesses[read as usize];
             if access.is_write {

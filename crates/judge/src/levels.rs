@@ -29,6 +29,7 @@ pub(super) fn judge(
     let completed = history.responded.iter().map(|operation| *operation as usize);
     let responses: Vec<Response> =
         completed.map(|operation| (index(operation), operation)).collect();
+
     let mut start = responses.partition_point(|response| *response < (index(first), first));
     // Whether the whole history tells no more than it did at the last of these responses.
     let ends_there = history.unwritten.is_none() && !history.has_foresight;
@@ -41,6 +42,7 @@ pub(super) fn judge(
         judge_part(operations, initial, part, &responses[start..end], verdicts, budget);
         start = end;
     }
+
     // What the weaker level refuses, the stronger one does, too.
     let causal = verdicts.of(Level::Causal).clone();
     let sequential = verdicts.of(Level::Sequential);
@@ -65,12 +67,14 @@ fn judge_part(
     {
         return;
     }
+
     let judge = |level| match Precedences::new(history, level, budget) {
         Some(precedences) => precedences.first_break().into(),
         None => Verdict::NotDecided,
     };
     verdicts.update(Level::Causal, || judge(Level::Causal));
     let causal = verdicts.of(Level::Causal).clone();
+
     verdicts.update(Level::Sequential, || {
         // An order of the versions of a single key is an order of all operations.
         if history.keys <= 1 {
@@ -84,6 +88,7 @@ fn judge_part(
             verdict => verdict,
         }
     });
+
     if causal != Verdict::Holds {
         for level in &Level::ALL[3..] {
             verdicts.update(*level, || judge(*level));

@@ -59,6 +59,7 @@ impl<'a> Registers<'a> {
         if write.is_some_and(|write| write.invoked > access.responded) {
             return Some(Reason::NeverWritten);
         }
+
         let ranked = &mut self.ranked[key];
         let seen = &mut self.versions[version as usize];
         if write.is_some() && seen.first == NONE {
@@ -69,8 +70,10 @@ impl<'a> Registers<'a> {
             seen.last = operation;
         }
         let seen = *seen;
+
         let last_invocation = self.history.accesses[seen.last as usize].invoked;
         self.last_invocation[key].set(seen.rank, last_invocation);
+
         let before = |other: &u32| self.first_response(*other) < Some(last_invocation);
         let before = self.ranked[key].partition_point(before);
         let (invoked, rank) = self.last_invocation[key].largest_but(seen.rank, before)?;

@@ -22,6 +22,7 @@ impl Lookahead {
         if !O::GROWS {
             return lookahead;
         }
+
         for lane in lanes {
             let mut next = NONE;
             let mut reads = vec![NONE; lane.len()];
@@ -34,11 +35,13 @@ impl Lookahead {
             }
             lookahead.next_reads.push(reads);
         }
+
         lookahead.beginnings = vec![Vec::new(); operations.len()];
         let indices = lanes.iter().enumerate().flat_map(|(lane, operations)| {
             operations.iter().enumerate().map(move |(index, at)| (*at, (lane, index)))
         });
         let indices: Vec<(usize, (usize, usize))> = indices.collect();
+
         for (read, _) in &indices {
             let action = &operations[*read].action;
             let begins =

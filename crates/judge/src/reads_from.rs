@@ -116,6 +116,7 @@ impl History {
             carried.push((operation.key, value, is_read, number));
         }
         carried.sort_unstable();
+
         for same in carried.chunk_by(|a, b| (a.0, a.1) == (b.0, b.1)) {
             let (key, value, ..) = same[0];
             let (writes, reads) =

@@ -115,10 +115,12 @@ pub fn responses_within<O: Object, T: PartialEq>(
     let mut responses = Responses { some: Vec::new(), are_all: false };
     let index = responded(&operations[operation]).unwrap_or(u32::MAX);
     let history = history_until(operations, index);
+
     // This search follows real time alone, and would allow what a session's order rules out.
     if has_overlaps(&history) {
         return responses;
     }
+
     while responses.some.len() < count {
         let mut search = Search::new(&history, true, budget);
         let is_refused = |state: &O::State| responses.some.contains(&response(state));
@@ -165,11 +167,13 @@ pub(super) fn judge<O: Object>(
         Found::GaveUp => return Verdict::NotDecided,
         Found::Nothing { furthest } => furthest,
     };
+
     let mut responses: Vec<(u32, usize)> = Vec::new();
     for (at, operation) in operations.iter().enumerate() {
         responses.extend(responded(operation).map(|index| (index, at)));
     }
     responses.sort_unstable();
+
     let is_broken = |at: usize| {
         let history = history_until(operations, responses[at].0);
         matches!(Search::new(&history, is_timed, budget).decide(initial), Found::Nothing { .. })
@@ -177,6 +181,7 @@ pub(super) fn judge<O: Object>(
     // Mostly it is the one that the search did not get past.
     let mut start = responses.partition_point(|response| *response < furthest);
     let mut end = if is_broken(start) { start } else { responses.len() - 1 };
+
     while start < end {
         let middle = start.midpoint(end);
         if is_broken(middle) {
@@ -277,6 +282,7 @@ impl<'a, O: Object> Search<'a, O> {
         let mut met = BTreeSet::new();
         let mut furthest = (0, 0);
         let mut order = Vec::new();
+
         // What could come first, and then after each operation of the order.
         let (mut choices, mut bytes) = (Vec::new(), 0);
         while let Some(response) = self.next_response(&point) {
@@ -306,6 +312,7 @@ impl<'a, O: Object> Search<'a, O> {
                 return Found::GaveUp;
             }
         }
+
         debug_assert!(self.has_every_response(&order));
         debug_assert!(!self.is_timed || self.keeps_real_time(&order));
         Found::Order(order)
@@ -362,6 +369,7 @@ impl<'a, O: Object> Search<'a, O> {
     fn next(&self, point: &Point<O::State>) -> Vec<(usize, Point<O::State>)> {
         let first_response = if self.is_timed { self.next_response(point) } else { None };
         let mut next: Vec<(usize, Point<O::State>)> = Vec::new();
+
         for (at, lane) in self.lanes.iter().enumerate() {
             let Some(chosen) = lane.operations.get(point.done[at]).copied() else { continue };
             let operation = &self.operations[chosen];
@@ -393,6 +401,7 @@ impl<'a, O: Object> Search<'a, O> {
             }
             next.push((chosen, after));
         }
+
         // The last one is tried first: the one whose response comes soonest.
         next.sort_by_key(|(chosen, _)| responded(&self.operations[*chosen]).map(Reverse));
         next

@@ -38,6 +38,7 @@ pub(super) fn judge(
     budget: &Budget,
 ) {
     let parts = parts_of(operations);
+
     let mut reads: Vec<Read> = Vec::new();
     let mut read_parts = (0..parts.len()).filter(|part| !parts[*part].is_write);
     let choices = read_parts.try_fold(parts.len().max(1), |work, part| {
@@ -47,12 +48,14 @@ pub(super) fn judge(
         reads.push(Read { part, sources });
         work.filter(|work| *work <= WORK_MAX)
     });
+
     let judged: Vec<Verdicts> = match choices {
         Some(work) => (0..work / parts.len().max(1))
             .map(|choice| judge_named(&chosen(operations, &parts, &reads, choice), budget))
             .collect(),
         None => Vec::new(),
     };
+
     for level in &Level::ALL[2..] {
         let verdict = best(operations, &parts, judged.iter().map(|verdicts| verdicts.of(*level)));
         let end = verdict.broken().and_then(|broken| responded(&operations[broken.operation]));
@@ -164,11 +167,13 @@ fn may_be_from_update(
             _ => None,
         })
         .collect();
+
     let had = |value: Value| {
         let mut written = parts.iter().filter(|part| part.is_write);
         initial.get(&key).copied().flatten() == value
             || written.any(|part| operations[part.operation].key == key && part.value == value)
     };
+
     let makes = |update: &Update| match update {
         Update::Swap { from, to } => {
             value == Some(*to) && (open.len() > 1 || had(Some(*from)) || *from == 0 && had(None))
@@ -198,6 +203,7 @@ fn chosen(
             None => Some(-1),
         };
     }
+
     let named = parts.iter().zip(values).map(|(part, value)| {
         let whole = operations[part.operation];
         let second = u32::from(part.is_write);

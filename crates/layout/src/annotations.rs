@@ -98,6 +98,7 @@ impl Annotations {
                 NoteMark::Arrow { from, to, label } => annotator.arrow(note, [from, to], label),
             }
         }
+
         let mut done = annotator.done;
         for message in messages {
             if let Ok(index) = marks.words.binary_search_by_key(&message.id, |(id, _)| *id) {

@@ -126,6 +126,7 @@ impl Axes {
     pub fn new(names: &[&str], box_size: Size, down: bool, view: View) -> Axes {
         let count = names.len().max(1) as f64;
         let room = if down { box_size.width } else { box_size.height };
+
         let needed = |(first, after, least)| first + after + least * (count - 1.0);
         let usual = (48.0, 36.0, LANE_MIN_ACROSS);
         let tight = (44.0, 35.0, LANE_MIN_TIGHT);
@@ -136,12 +137,15 @@ impl Axes {
         } else {
             usual
         };
+
         let (first, after, _) = space;
         let needed = needed(space);
         let across = room.max(needed);
+
         let gap =
             if count > 1.0 { ((across - first - after) / (count - 1.0)).min(84.0) } else { 0.0 };
         let lanes = (0..names.len()).map(|lane| first + gap * lane as f64).collect();
+
         let size = if down {
             Size::new(across, box_size.height)
         } else {
@@ -276,6 +280,7 @@ impl Axes {
         // Steps have no fractions.
         let least = if self.unit == Unit::Steps { 1_000.0 } else { 0.0 };
         let step = round_step((self.us_per_px() * apart).max(least));
+
         let (first, last) = self.times();
         let first = first.us().div_ceil(step) * step;
         let mut times = vec![];
@@ -290,6 +295,7 @@ impl Axes {
                 }
             }
         }
+
         let breaks = self.breaks(Lang::En);
         let is_free = |along: f64| {
             breaks
@@ -297,6 +303,7 @@ impl Axes {
                 .all(|(from, to, _)| along + apart / 4.0 < *from || along > *to + apart / 4.0)
         };
         let times = times.into_iter().filter(|time| is_free(self.along(*time)));
+
         let labelled = times.map(|time| {
             let along = self.along(time);
             let label = if self.down {

@@ -173,22 +173,26 @@ fn operation_bar(
     if shown.until.is_some_and(|until| operation.asked.time > until) {
         return None;
     }
+
     let (answered, has_failed) = match operation.end {
         OperationEnd::Answered(at) => (Some(at.time), false),
         OperationEnd::Failed(at) => (Some(at.time), true),
         OperationEnd::Open | OperationEnd::Abandoned(_) => (None, false),
     };
     let answered = answered.filter(|at| shown.until.is_none_or(|until| *at <= until));
+
     let from = axes.along(operation.asked.time);
     let to = answered.map_or(axes.end, |at| axes.along(at).max(from + WIDTH_MIN));
     if to < axes.start || from > axes.end {
         return None;
     }
     let (from, to) = (from.max(axes.start), to.min(axes.end));
+
     let rect = axes.on_lane(operation.client, (from, to), BAR_HALF);
     let (_, value) = text_of(shown.lanes, operation, answered.is_some());
     let broken_at = shown.broken.and_then(|(at, _)| shown.lanes.operations[at].answered());
     let is_culprit = shown.broken.is_some_and(|(at, _)| at == place);
+
     Some(OperationBar {
         operation: place,
         rect,

@@ -103,12 +103,14 @@ fn request_bar(axes: &Axes, shown: &Shown, marks: &[Mark], bar: &OperationBar) -
         forms: forms(shown.lanes, operation, status, end, shown.lang),
     };
     let mut labels = vec![label(f64::MIN, WAITING.get(shown.lang), BarEnd::Unknown)];
+
     let end = match operation.end {
         OperationEnd::Open => None,
         OperationEnd::Answered(at) | OperationEnd::Failed(at) | OperationEnd::Abandoned(at) => {
             Some(at)
         }
     };
+
     let is_retry = |mark: &&Mark| {
         let is_during =
             mark.event > operation.asked.event && end.is_none_or(|end| mark.event < end.event);
@@ -126,6 +128,7 @@ fn request_bar(axes: &Axes, shown: &Shown, marks: &[Mark], bar: &OperationBar) -
         };
         labels.push(label(axes.along(end.time), &status, bar.end));
     }
+
     let request = Request {
         events: [operation.asked, operation.answered().unwrap_or(operation.asked)]
             .map(|at| at.event),

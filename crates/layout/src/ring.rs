@@ -124,6 +124,7 @@ pub fn arcs(map: &RingMap, picture: &RingPicture) -> Vec<Arc> {
             .map(|(index, point)| arc(points, index, *point))
             .collect();
     }
+
     let pixels = map.circumference().ceil().max(1.0) as u32;
     let mut arcs: Vec<Arc> = Vec::new();
     let mut next = 0;
@@ -147,6 +148,7 @@ pub fn arcs(map: &RingMap, picture: &RingPicture) -> Vec<Arc> {
             }),
         }
     }
+
     arcs
 }
 

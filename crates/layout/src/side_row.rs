@@ -96,11 +96,13 @@ pub fn draw(axes: &Axes, shown: &Shown) -> RowDrawing {
         let from = axes.along(from).max(axes.start);
         (from < to).then_some((from, to))
     };
+
     let lane_of = |node: NodeId| lanes.iter().find(|lane| lane.node == node);
     let bands = shown.row.bands.iter().filter_map(|band| {
         let (left, right) = stretch(band.from, band.to)?;
         Some((band.kind, Rect { left, right, ..lane_of(band.node)?.ground }))
     });
+
     let serving = |node: NodeId, (left, right): (f64, f64)| {
         let y = lane_of(node)?.y;
         Some(Rect { left, right, top: y - 4.0, bottom: y + 4.0 })
@@ -110,6 +112,7 @@ pub fn draw(axes: &Axes, shown: &Shown) -> RowDrawing {
         Some((serving, false))
     });
     let mut in_charge: Vec<(Rect, bool)> = in_charge.collect();
+
     // If no operation was answered, a leader may simply never have been elected.
     let has_answers = shown.lanes.operations.iter().any(|one| one.answered().is_some());
     if shown.row.in_charge.is_empty() && has_answers {
@@ -118,6 +121,7 @@ pub fn draw(axes: &Axes, shown: &Shown) -> RowDrawing {
             in_charge.extend(shown.row.running(*node).into_iter().filter_map(pale));
         }
     }
+
     let bars = bars(axes, shown, &|node| Some(lane_of(node)?.y));
     RowDrawing { bands: bands.collect(), in_charge, bars, lanes }
 }
@@ -142,6 +146,7 @@ fn lanes(axes: &Axes, row: &SideRow) -> Vec<RowLane> {
 fn bars(axes: &Axes, shown: &Shown, y_of: &dyn Fn(NodeId) -> Option<f64>) -> Vec<RowBar> {
     let operations = shown.lanes.operations.iter().enumerate();
     let begun = operations.filter(|(_, one)| one.asked.time <= shown.until);
+
     let bar = |(place, one): (usize, &ClientOperation)| {
         let y = y_of(one.client)?;
         let ended = end_of(one).filter(|end| *end <= shown.until);
@@ -159,6 +164,7 @@ fn bars(axes: &Axes, shown: &Shown, y_of: &dyn Fn(NodeId) -> Option<f64>) -> Vec
         })
     };
     let mut bars: Vec<RowBar> = begun.filter_map(bar).collect();
+
     let mut placer =
         LabelPlacer::new(Rect::new(axes.start - 12.0, 0.0, axes.size.width, axes.size.height));
     // A label may come close to a bar.

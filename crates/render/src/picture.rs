@@ -85,6 +85,7 @@ impl Subject {
             .zip(&players)
             .map(|(side, player)| Side { player: &***player, scenario: Some(&side.scenario) });
         let sides: Vec<Side> = sides.collect();
+
         let timeline = match self {
             Subject::Experiment(experiment, results) => {
                 let svg = plot::draw(experiment, results, options)?;
@@ -96,9 +97,11 @@ impl Subject {
             Subject::Trace(trace) => of_trace(trace, options),
         };
         let Timeline { player, end, ref payload, .. } = timeline;
+
         let of_link = options.display.start.map(|start| start.moment(player, end));
         let at = timeline.at.map(|time| moment_at(player, time.min(end))).or(of_link);
         let title = self.title(options.lang);
+
         if !options.is_player() {
             let is_asked = at.is_some();
             let at = at.unwrap_or_else(|| match self {
@@ -120,6 +123,7 @@ impl Subject {
             let picture = still.draw(options, Drawings::ALL);
             return picture.ok_or_else(|| format!("this {} has no ring to render", timeline.noun));
         }
+
         let untold = Narration::default();
         let (sides, narration, summary) = match self {
             Subject::Run(run) => (
@@ -131,6 +135,7 @@ impl Subject {
         };
         let Options { lang, ref display, .. } = *options;
         let answer = if let Subject::Run(run) = self { run.answer() } else { None };
+
         let playing = Playing { sides, narration, answer, summary: &summary, end, lang, display };
         let picture = playing.draw(at, options, (title, payload), Drawings::ALL);
         picture.ok_or_else(|| format!("this {} has nothing to render", timeline.noun))

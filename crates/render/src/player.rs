@@ -191,6 +191,7 @@ impl<'a> Playing<'a> {
     pub fn figure(&self, drawings: Drawings) -> PlayerFigure<'a> {
         let Playing { lang, display, end, .. } = *self;
         let first = &self.sides[0];
+
         // A script has no ring, and asking would replay it.
         let has_ring = |side: &Side| {
             side.player.script().is_none()
@@ -201,13 +202,16 @@ impl<'a> Playing<'a> {
             view if view != "topology" && self.sides.iter().all(has_ring) => FigureKind::Ring,
             _ => FigureKind::Cluster,
         };
+
         let has_rules = self.sides.len() == 1 && !self.hidden().has(Sign::Tools);
         let alone = if has_rules { first.scenario } else { None };
+
         // They are too many for pictures.
         let has_rows = self.sides.len() > SIDES_MAX && self.sides.iter().all(Side::can_be_row);
         let is_sequence = self.view() == "spacetime"
             && !has_rows
             && Axis::of(first.player, display.axis) == Axis::Rows;
+
         let story = first.scenario.map(|scenario| &scenario.story);
         let has_title = !display.hides_title && !display.is_picture_alone;
         let title = if has_title { story.map_or("", |story| story.title.get(lang)) } else { "" };
@@ -215,6 +219,7 @@ impl<'a> Playing<'a> {
         let has_notes_in_rows = is_sequence
             && story.is_some_and(|story| story.has_notes())
             && self.narration.difference.is_none();
+
         PlayerFigure {
             sides: self.drawn_sides(),
             has_rows,

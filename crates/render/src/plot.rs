@@ -117,9 +117,11 @@ pub(crate) fn draw(
         },
         payload: &without_comments(experiment.link()),
     };
+
     if !options.is_player() {
         return Ok(figure.svg());
     }
+
     let height = if options.display.is_picture_alone { PLOT_HEIGHT } else { PLAYER_HEIGHT };
     let runs = (experiment.seeds().count() * experiment.settings().len()).to_string();
     let runs = text!(options.lang, "{runs} runs", "{runs} 次运行");

@@ -55,6 +55,7 @@ impl Still<'_> {
         let Still { title, payload, from, is_asked, .. } = *self;
         let (lang, width, of) = (options.lang, options.width.into(), self.kind(options));
         let is_timeline = of == FigureKind::Spacetime;
+
         let key = match self.told {
             Some((scenario, narration)) if !is_asked && !is_timeline => {
                 key_time(narration, scenario)
@@ -63,6 +64,7 @@ impl Still<'_> {
             _ => None,
         };
         let at = key.map_or(self.at, |time| moment_at(self.sides[0].player, time));
+
         let sides = if is_timeline { self.sides } else { &self.sides[..1] };
         let captions = Vec::from_iter((0..sides.len()).map(|side| self.captions(side, of, lang)));
         let mut figures = Vec::new();
@@ -87,6 +89,7 @@ impl Still<'_> {
                 payload,
             });
         }
+
         let is_whole = is_asked || from > Time::ZERO || !is_timeline;
         let ends: Vec<_> =
             figures.iter().map(|it| if is_whole { None } else { shortened(it) }).collect();
@@ -95,6 +98,7 @@ impl Still<'_> {
                 (figure.at, figure.footnotes) = (*at, footnotes);
             }
         }
+
         let svg = match &figures[..] {
             [figure] => figure.svg_with(drawings),
             _ => sides::svg(&figures, width, title, drawings),

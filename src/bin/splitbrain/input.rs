@@ -74,6 +74,7 @@ impl Input {
         let (source, added) = split_file(argument).unwrap_or((argument, ""));
         let raw = RawInput::read(source, TRACE_BYTES_MAX)?;
         let mut kind = raw.classify();
+
         if let InputKind::Steps(text) = &kind
             && asks_for_experiment(added)
         {
@@ -87,6 +88,7 @@ impl Input {
                 TextScenario { path: raw.path(), text: &text, keys }.read(change)?;
             return Ok((Input::Scenario(Box::new(run)), warnings));
         }
+
         let is_fixed = fixes_length(&kind, added) || set.has("until");
         let pairs = match &kind {
             InputKind::Link(link) if added.is_empty() => typed::pairs_of(link).unwrap_or_default(),
@@ -95,6 +97,7 @@ impl Input {
         if source != argument {
             kind = InputKind::Link(link_with(&raw, kind, added)?.0.into());
         }
+
         let mut run = match roles::link_of(&kind)? {
             Some(link) => roles::resolve(&link, change)?,
             None => match raw.parse(kind)? {
@@ -105,6 +108,7 @@ impl Input {
         if !is_fixed {
             run.scenario = grown_to_inputs(run.scenario).map_err(invalid)?;
         }
+
         let warnings = warnings::of_pairs(&pairs, &run.scenario, set);
         Ok((Input::Scenario(Box::new(run)), warnings))
     }
@@ -203,6 +207,7 @@ impl<'a> RawInput<'a> {
         if let Some(link) = roles::link_of(&kind)? {
             return Ok(Input::Scenario(Box::new(roles::resolve(&link, Ok)?)));
         }
+
         let label = self.label();
         let decoded = match kind {
             InputKind::Steps(text) => {

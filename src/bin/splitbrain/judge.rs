@@ -184,8 +184,10 @@ fn value(flag: &str, text: Option<&str>) -> Result<Option<Form>, CliError> {
 pub fn judge(args: &JudgeArgs, out: &mut impl Write) -> Result<Outcome, CliError> {
     let (choices, options) = (args.choices()?, args.options()?);
     let limits = args.limits.limits();
+
     let exhausted = undecided("the process ran out of memory.", args.json);
     refuse_beyond_limit(Outcome::Undecided as u8, exhausted);
+
     let mut progress = Progress::start("Checking");
     let judging = match read_in_order(&args.files, &options, &choices, limits, &progress) {
         Some(judging) => judging,
@@ -208,9 +210,11 @@ pub fn judge(args: &JudgeArgs, out: &mut impl Write) -> Result<Outcome, CliError
     };
     let (judged, verdicts) = check(judging, limits, &progress);
     drop(progress);
+
     // The process is about to end, and freeing a long history takes a tenth of the time.
     let judged = ManuallyDrop::new(judged);
     let (status, _) = judged.verdict(judged.required()).unwrap_or((&Status::NotDecided, None));
+
     let unused = args.unused(&judged);
     warnings::print(&unused);
     if args.json {
@@ -218,6 +222,7 @@ pub fn judge(args: &JudgeArgs, out: &mut impl Write) -> Result<Outcome, CliError
     } else {
         judge_text::print(&judged, &verdicts, status, out)?;
     }
+
     Ok(match status {
         Status::Holds => Outcome::Success,
         Status::NotDecided => Outcome::Undecided,
@@ -241,9 +246,11 @@ fn read_in_order(
     if size > HISTORY_BYTES_MAX {
         return None;
     }
+
     let may_be_register = choices.model.is_none_or(|model| model == Model::Register);
     let mut reader = OrderedReader::new(options, may_be_register)?;
     let mut file = BufReader::new(File::open(path).ok()?);
+
     let (mut lines, mut read) = (Vec::new(), 0);
     loop {
         lines.clear();

@@ -131,8 +131,10 @@ pub fn render(args: &RenderArgs, out: &mut impl Write) -> Result<(), CliError> {
         lang,
         display: DisplayOptions { axis: args.axis.or(display.axis), ..display },
     };
+
     options.check().map_err(invalid)?;
     let targets = targets(args)?;
+
     let input = if options.is_plot() {
         Input::Experiment(sweep::input::read(&args.scenario, None)?)
     } else {
@@ -141,6 +143,7 @@ pub fn render(args: &RenderArgs, out: &mut impl Write) -> Result<(), CliError> {
     // Neither picture is written if one can't be.
     targets.iter().filter_map(|(_, file)| file.as_deref()).try_for_each(protected::check)?;
     let (subject, mut warnings) = subject(input, &options)?;
+
     for (theme, file) in targets {
         let Picture { svg, warning, .. } =
             subject.draw(&Options { theme, ..options.clone() }).map_err(invalid)?;
@@ -150,6 +153,7 @@ pub fn render(args: &RenderArgs, out: &mut impl Write) -> Result<(), CliError> {
             None => out.write_all(svg.as_bytes())?,
         }
     }
+
     warnings.into_iter().try_for_each(|warning| warn(Some(warning), out))
 }
 

@@ -81,9 +81,11 @@ pub fn run(args: &RunArgs, out: &mut impl Write) -> Result<Outcome, CliError> {
         Input::Experiment(_) => return Err(input::not_one_run()),
         Input::Trace(linked) => return print_trace(&linked, args, out).map(|()| Outcome::Success),
     };
+
     let snapshots = if args.explain { Snapshots::Many } else { Snapshots::Few };
     let Simulation { scenario, sides, warning, .. } =
         Simulation::run(decoded, args.until, snapshots)?;
+
     if args.json {
         json_lines::print_runs(&sides, out)?;
     } else {
@@ -97,14 +99,17 @@ pub fn run(args: &RunArgs, out: &mut impl Write) -> Result<Outcome, CliError> {
             costs::print(side.player.cluster(), &costs::of(&*side.player), out)?;
         }
     }
+
     warn(warning, out)?;
     warnings::print(&warnings::unused_by_all(&sides));
     caveats(&sides).iter().for_each(note);
+
     let mut outcome = if args.check { check(&sides) } else { Outcome::Success };
     let expects_in_vain = warnings.iter().any(|warning| warning.id == NOTHING_CHECKED);
     if args.check && expects_in_vain && outcome == Outcome::Success {
         outcome = Outcome::Undecided;
     }
+
     if args.explain {
         explain::print(&Run::new(scenario, sides).map_err(invalid)?, args.json, out)?;
     }

@@ -201,6 +201,7 @@ pub fn message(props: &ClusterProps, flight: &Flight, nearest: Option<Nearest>) 
     let (id, at) = (flying.message, Point::default());
     let rect = Rect::around(at, flight.rect.width(), flight.rect.height());
     let half = rect.height() / 2.0;
+
     let selected = props.selected_message == Some(id);
     let is_lie = props.view.byzantine.lies.contains(&id);
     let look = classes!(
@@ -210,9 +211,11 @@ pub fn message(props: &ClusterProps, flight: &Flight, nearest: Option<Nearest>) 
         (flight.emphasis == Emphasis::Faint).then_some("faint")
     );
     let class = classes!("message", flying.lost.then_some("lost"), is_lie.then_some("lie"));
+
     let mut label =
         labels::message(&props.cluster, flying, props.messages.get(flight.index), props.lang);
     label.extend(is_lie.then(|| labels::LIE.get(props.lang)));
+
     let on_key = props.on_message.clone();
     let onkeydown = move |event: KeyboardEvent| {
         if is_press(&event) {
@@ -227,6 +230,7 @@ pub fn message(props: &ClusterProps, flight: &Flight, nearest: Option<Nearest>) 
         };
         (pointed.unwrap_or(id), Some(screen(&event)))
     });
+
     let mut shapes = vec![
         path("hit", rounded(rect, HIT / 2.0 - half, HIT)),
         path("focus", rounded(rect, 5.0, HIT)),
@@ -240,6 +244,7 @@ pub fn message(props: &ClusterProps, flight: &Flight, nearest: Option<Nearest>) 
     }
     shapes.extend(flying.duplicate.then(|| path("twin-ring", rounded(rect, 3.5, HIT))));
     shapes.extend(selected.then(|| path("chosen", rounded(rect, 5.0, HIT))));
+
     // The words lie outside the button, whose name would have to repeat them letter for letter.
     html! {
         <g key={id} class={look} transform={translation(flight.rect.centre())}>

@@ -41,6 +41,7 @@ fn cell(cell: &Cell, item: &DescribedItem, room: &Rect, lang: Lang) -> Html {
     if cell.text.is_empty() {
         return path("slot", rounded(*room, 0.0, SQUARE));
     }
+
     let tone = match cell.tone {
         Tone::Pending => "pending",
         Tone::Decided => "solid",
@@ -49,6 +50,7 @@ fn cell(cell: &Cell, item: &DescribedItem, room: &Rect, lang: Lang) -> Html {
         Tone::Failed => "faulty",
         _ => "plain",
     };
+
     let mut shapes = vec![path("plate", rounded(*room, 0.0, corner))];
     let tab = Rect { right: room.left + cell::tab_width(cell), ..*room };
     if let Some(term) = cell.term {
@@ -60,11 +62,13 @@ fn cell(cell: &Cell, item: &DescribedItem, room: &Rect, lang: Lang) -> Html {
             &term.to_string(),
         ));
     }
+
     add_texts(
         &cell::fit(cell, room, lang),
         Rect { left: tab.right, ..*room }.centre(),
         &mut shapes,
     );
+
     let upper_right = Point::new(room.right - 2.0, room.top + 1.0);
     if let Some(holder) = &cell.lock {
         let padlock =
@@ -75,6 +79,7 @@ fn cell(cell: &Cell, item: &DescribedItem, room: &Rect, lang: Lang) -> Html {
     } else if item.is_changed {
         shapes.push(disc("change", upper_right, 3.0));
     }
+
     let class = classes!("value", tone, hue_class(cell.tint.hue()), item.is_gone.then_some("gone"));
     html! { <g {class}>{ for shapes }</g> }
 }

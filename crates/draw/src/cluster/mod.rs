@@ -294,24 +294,29 @@ pub fn figure(props: &ClusterProps) -> (Html, Size) {
 fn use_cluster(props: &ClusterProps) -> Html {
     let element = use_node_ref();
     let (width, height) = use_size(&props.surface, &element, props.size);
+
     let inputs = (props.cluster.clone(), props.plan(), Size::new(width, height));
     let stage = use_memo(inputs, |(cluster, plan, size)| Stage::new(cluster, plan, *size));
     let inputs =
         (stage.clone(), props.description.clone(), props.phrases(), props.back, props.lang);
     let state = use_memo(inputs, |_| props.state(&stage));
+
     let flights = props.flights(&stage);
     let motion = use_mut_ref(Motion::default);
     let mut motion = motion.borrow_mut();
     motion.follow(props, &stage);
+
     let stroke = use_state(Vec::new);
     let gesture = CutGesture { props, element: &element, stage: &stage, stroke: &stroke };
     let Cutting { listeners, links, preview } =
         props.cutting.map(|draw| draw(&gesture)).unwrap_or_default();
     let [onpointerdown, onpointermove, onpointerup, onpointercancel] = listeners;
+
     let gliding = props
         .glide
         .as_ref()
         .map(|Gliding { glide, draw }| draw(glide, props, &stage, &flights, motion.revision));
+
     html! {
         <div
             ref={element.clone()} class={class(props, &motion)}
@@ -429,6 +434,7 @@ fn nodes_props(props: &ClusterProps, stage: &Rc<Stage>, state: &Rc<State>) -> No
             own_cells: props.cells.as_ref().map(|cells| cells.describe(id)).unwrap_or_default(),
         });
     }
+
     NodesProps {
         lang: props.lang,
         cluster: props.cluster.clone(),

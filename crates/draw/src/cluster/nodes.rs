@@ -132,10 +132,12 @@ fn node(props: &NodesProps, node: &Face) -> Html {
     let name = &props.cluster.nodes[id.index()].name;
     let facts = facts(props, node);
     let selected = props.selected == Some(id);
+
     let (on_click, on_key) = (props.on_node.clone(), props.on_node.clone());
     let point =
         |node: Option<NodeId>| props.on_node_pointed.as_ref().map(|on| on.reform(move |()| node));
     let (enter, leave) = (point(Some(id)), point(None));
+
     let content = html! {
         <g
             onclick={move |event: MouseEvent| on_click.emit((id, Some(screen(&event))))}
@@ -245,11 +247,13 @@ fn face(stage: &Stage, node: &Face, name: &str) -> Html {
     let (radius, style) = (stage.radius, node.role.style);
     let has_crown = style.has_crown() && node.status != Status::Crashed;
     let is_crown_inside = has_crown && !style.is_client() && radius >= 16.0;
+
     let body = match style {
         RoleStyle::Client | RoleStyle::LockHolder => laptop(stage.screen()),
         RoleStyle::Service => path("body", hexagon(ORIGIN, radius)),
         _ => disc("body", ORIGIN, radius - 1.0),
     };
+
     let crown = match style {
         _ if !has_crown => Html::default(),
         _ if is_crown_inside => {
@@ -261,9 +265,11 @@ fn face(stage: &Stage, node: &Face, name: &str) -> Html {
         }
         _ => symbol("crown above", CROWN, Point::new(0.0, -radius), (radius / 16.0).max(0.4)),
     };
+
     let (name, font) = fitted_name(stage, node, name);
     let lower = if is_crown_inside { radius * 0.28 } else { 0.0 };
     let y = px(lower + font * 0.35);
+
     html! {
         <>
             { body }

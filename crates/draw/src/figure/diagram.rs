@@ -58,19 +58,23 @@ pub fn lay_out(figure: &Figure, lanes: Option<LaneLayer>) -> LaidOut {
     let cluster = Rc::new(named_cluster(player));
     let view = View::between(figure.from.min(at.time), at.time);
     let overview = Overview::new(player, false);
+
     let violations = player.violations(lang);
     let violation = violations.iter().map(|it| it.event).filter(|event| *event < at.applied).max();
     let events = violations.into_iter().flat_map(|found| found.culprits).collect();
     let pinned = figure.grid.pinned.clone();
     let revealed = Revealed { parts: figure.shown, events, pinned, ..Revealed::default() };
+
     let times = (view.from_time(), view.to_time());
     let mut content = Content::new(player, &overview, &revealed, times, MARKS_MAX);
     if lang == Lang::Zh {
         player.translate_records(&mut content.window);
     }
+
     let plan = LanePlan::of(&cluster, &overview, &content);
     let size = Size::new(figure.width, plan.height(LANE));
     let on_bars = lanes.as_ref().map(LaneLayer::on_bars).unwrap_or_default();
+
     let source = Source {
         hue: hues(player, &content.window),
         id: AttrValue::Static("figure"),

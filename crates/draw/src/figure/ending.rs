@@ -23,6 +23,7 @@ const FONT: Font = Font::regular(12.0);
 pub fn draw(figure: &Figure, diagram: Size, is_alone: bool, notes: &[Note]) -> (Html, f64) {
     let Figure { player, at, lang, .. } = *figure;
     let ending = player.ending();
+
     let mut lines = Vec::new();
     for note in notes.iter().filter(|note| (figure.from..=at.time).contains(&note.moment.time)) {
         let (ms, note) = (note.moment.time.us() / 1_000, note.text.get(lang));
@@ -32,6 +33,7 @@ pub fn draw(figure: &Figure, diagram: Size, is_alone: bool, notes: &[Note]) -> (
         lines.extend(roles(player, lang));
     }
     lines.extend_from_slice(figure.footnotes);
+
     if is_alone && ending.is_none() {
         for found in player.violations_in_words(lang).iter().filter(|found| found.at <= at.time) {
             let verdict = verdict(player, found, lang);
@@ -57,9 +59,11 @@ pub fn draw(figure: &Figure, diagram: Size, is_alone: bool, notes: &[Note]) -> (
     {
         lines.extend(ending.lines(lang));
     }
+
     if lines.is_empty() {
         return (Html::default(), 0.0);
     }
+
     let rows = lines.iter().flat_map(|line| FONT.wrap(line, diagram.width - 2.0 * LEFT));
     let rows: Vec<Html> = (1..)
         .zip(rows)

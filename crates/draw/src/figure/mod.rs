@@ -249,9 +249,11 @@ impl Figure<'_> {
         for scene in &ended {
             scene.keep_in(&mut picture, self.player);
         }
+
         let mut view = ClusterView::new(self.player, &picture, self.at);
         hide_in_view(&mut view, self.hidden);
         let messages = Rc::new(cluster::shown_messages(self.player, &picture, self.at));
+
         let mut props = yew::props!(ClusterProps {
             surface: SurfaceHandle(Rc::new(Paper)),
             lang: self.lang,
@@ -268,6 +270,7 @@ impl Figure<'_> {
             told: emphasized(&ended),
             still: true,
         });
+
         let natural = || Stage::height(&props.plan(), self.width, ROW_STRETCH).max(CLUSTER_HEIGHT);
         props.size = (self.width, height.unwrap_or_else(natural));
         cluster::figure(&props)

@@ -27,12 +27,15 @@ pub fn draw(
     let Figure { player, at, width, lang, .. } = *figure;
     let note = figure.notes.iter().rfind(|note| note.moment <= at);
     let source = Source::at(player, at, note.map_or("", |note| &note.text.en), lang)?;
+
     let is_grid = shows_grid(player) && !figure.grid.shows_graph;
     let rows = if is_grid { None } else { Some(source.states.len()) };
+
     let contents = Contents::of_figure(source.form(), rows);
     let height = height.unwrap_or_else(|| contents.usual_height(width));
     let size = Size::new(width, height.max(contents.least_height(width)));
     let frame = Frame::new(&contents, size);
+
     let (of, grid, room) = (FigureKind::Cluster, figure.grid.clone(), frame.rows);
     let nodes = Figure { of, grid, width: room.width(), ..*figure };
     let (column, _) = if is_grid {
@@ -42,6 +45,7 @@ pub fn draw(
         let content = content.without(nodes.hidden);
         nodes.stage(&content, source.form().arrangement(), Some(room.height()))
     };
+
     let drawing = html! {
         <g class="with-ring">
             { area(&Rect::new(0.0, 0.0, size.width, size.height), classes!("ring-ground")) }

@@ -36,6 +36,7 @@ pub(super) fn cells(grid: &Grid, cluster: &ClusterInfo, view: &GridView, lang: L
     let font = Font::bold(FONT_PX);
     let has_names = cluster.nodes.last().is_some_and(|it| font.width(&it.name) <= room);
     let count = if has_names { (room / LINE_PX) as usize } else { 0 };
+
     let group_of = &view.network.group_of;
     let cell = |(node, face): (&ClusterNode, &Face)| {
         let look = &view.picture.nodes[node.id.index()];
@@ -61,6 +62,7 @@ pub(super) fn cells(grid: &Grid, cluster: &ClusterInfo, view: &GridView, lang: L
             lines: lines.iter().take(count).map(|line| font.shorten(line, room)).collect(),
         }
     };
+
     cluster.nodes.iter().zip(&view.faces).map(cell).collect()
 }
 
@@ -70,6 +72,7 @@ impl Cell {
         let body = inset(square, if pitch < 8.0 { 0.5 } else { (pitch / 20.0).ceil().min(2.0) });
         let stroke = (pitch / 9.0).clamp(1.0, 2.0);
         let rim = outline(inset(body, stroke / 2.0));
+
         let text_color = match self.face {
             Face::Role(_) if self.status == Status::Crashed => "--red-text",
             Face::Role(role) => draw_role(role, body, stroke, marks),
@@ -91,18 +94,21 @@ impl Cell {
             _ if self.face == Face::Unknown => marks.push(Shape::line(rim, 1.0).colored("--line")),
             _ => {}
         }
+
         if self.is_impaired {
             let (corner, leg) = (Point::new(body.right, body.top), (pitch * 0.5).min(12.0));
             let ends = [(-leg, 0.0), (0.0, 0.0), (0.0, leg)];
             let ends = ends.map(|(right, down)| Point::new(corner.x + right, corner.y + down));
             marks.push(Shape::Triangle(ends).colored("--red"));
         }
+
         let corners = outline(square);
         for side in (0..SIDES.len()).filter(|side| self.cracks[*side]) {
             let inward = Point::new(-SIDES[side].0 as f64, -SIDES[side].1 as f64);
             let ends = [side, (side + 1) % 4].map(|end| corners[end + 1].along(inward, 0.5));
             marks.push(Shape::line(ends, 1.0).colored("--red"));
         }
+
         let first = body.centre().y + 4.0 - LINE_PX * (self.lines.len() as f64 - 1.0) / 2.0;
         marks.extend(self.lines.iter().enumerate().map(|(index, text)| {
             let at = Point::new(body.centre().x, first + LINE_PX * index as f64);

@@ -63,9 +63,11 @@ fn use_curve(props: &CurveProps) -> Html {
     let element = use_node_ref();
     let size = use_size(&props.surface, &element, (860.0, 160.0));
     let size = Size::new(size.0, size.1);
+
     let Plot { lang, cluster, spread, until, .. } = &props.plot;
     let axes = props.plot.axes(size);
     let now = Point::new(axes.along(props.playhead.time).min(axes.end), HEAD - 3.0);
+
     let seek = {
         let (surface, element) = (props.surface.clone(), element.clone());
         let (on_seek, until) = (props.on_seek.clone(), *until);
@@ -76,8 +78,10 @@ fn use_curve(props: &CurveProps) -> Html {
             }
         })
     };
+
     let seen = spread.until(if props.hides_future { props.playhead.applied } else { u32::MAX });
     let title = labels::counted(cluster, spread.focus, *lang);
+
     html! {
         <div
             ref={element} class="spread drawing" role="img"
@@ -102,19 +106,23 @@ pub(super) fn draw(plot: &Plot, size: Size) -> Html {
     let (Plot { lang, cluster, spread, until, simulated, .. }, axes) = (plot, plot.axes(size));
     let end = axes.along(*simulated).clamp(axes.start, axes.end);
     let steps = &spread.steps[..spread.steps.partition_point(|step| step.time <= *until)];
+
     let peak = steps.iter().map(|step| step.suspect + step.dead).max().unwrap_or(0);
     let others = spread.nodes as u32 - 1;
     // A few among a thousand would not leave the axis.
     let top = if peak * 4 > others { others } else { peak.max(1) };
     let height = (size.height - HEAD - FOOT).max(1.0);
     let y = |count: u32| HEAD + height * (1.0 - f64::from(count) / f64::from(top));
+
     let mut levels = vec![0, top.div_ceil(2), top];
     levels.dedup();
     let ticks = axes.ticks();
+
     let across = |y: f64| line(Point::new(axes.start, y), Point::new(axes.end, y));
     let down = |x: f64| line(Point::new(x, HEAD), Point::new(x, y(0)));
     let rules = levels.iter().map(|count| across(y(*count)));
     let rules: String = rules.chain(ticks.iter().map(|(x, _)| down(*x))).collect();
+
     let level = |count: &u32| {
         let (x, y) = (px(axes.start - 8.0), px(y(*count) + 4.0));
         html! { <text class="tick" {x} {y} text-anchor="end">{ count }</text> }
@@ -133,6 +141,7 @@ pub(super) fn draw(plot: &Plot, size: Size) -> Html {
             </g>
         }
     };
+
     html! {
         <svg class="layer" width={px(size.width)} height={px(size.height)} aria-hidden="true">
             <path class="rules" d={rules} />

@@ -70,8 +70,10 @@ fn grid(figure: &GridFigure, given_height: Option<f64>) -> (Html, Size) {
     let (cluster, picture) = (player.cluster(), player.picture(at));
     let network = Rc::new(Network::new(player, &picture, at));
     let view = GridView::new(player, at, (Rc::new(picture), network), spread(figure), None);
+
     let height = given_height.unwrap_or(GRID_HEIGHT);
     let grid = Grid::new(view.faces.len(), Size::new(width, height));
+
     let mut marks = Vec::new();
     for (cell, node) in cells(&grid, cluster, &view, lang).iter().zip(0..) {
         cell.draw(grid.cell(NodeId(node)), &mut marks);
@@ -79,6 +81,7 @@ fn grid(figure: &GridFigure, given_height: Option<f64>) -> (Html, Size) {
     let overlay =
         Overlay { grid: &grid, cluster, view: &view, still: true, selected_message: None };
     marks.extend(overlay.marks());
+
     let mut caption = Caption { marks, at: Point::new(LEFT, height + ROW), width };
     if let Some(spread) = &view.spread {
         caption.add(&labels::question(cluster, spread.focus, lang), None);
@@ -87,6 +90,7 @@ fn grid(figure: &GridFigure, given_height: Option<f64>) -> (Html, Size) {
             caption.add(&words, Some(&|key, marks| _ = draw_belief(health, key, marks)));
         }
     }
+
     let crashed = view.picture.nodes.iter().filter(|node| node.status == Status::Crashed).count();
     let hatched = |key, marks: &mut Vec<Mark>| {
         marks.extend(hatching(key).map(|line| line.colored("--red")));
@@ -96,6 +100,7 @@ fn grid(figure: &GridFigure, given_height: Option<f64>) -> (Html, Size) {
     if let Some(hearing) = &view.hearing {
         caption.add(&labels::heard(cluster, hearing, lang), None);
     }
+
     let elements = caption.marks.iter().map(|mark| element(mark, palette));
     let size = Size::new(width, given_height.unwrap_or(caption.at.y + ROW / 2.0));
     (html! { <svg width={px(size.width)}>{ for elements }</svg> }, size)

@@ -101,6 +101,7 @@ pub fn groups(view: &GridView, lang: Lang) -> String {
 /// A node's true state, and then what its cell shows or what it has last heard.
 pub fn cell(cluster: &ClusterInfo, view: &GridView, node: NodeId, lang: Lang) -> String {
     let Some(look) = view.picture.nodes.get(node.index()) else { return String::new() };
+
     let mut parts = vec![name(cluster, node).to_string()];
     let face = view.faces[node.index()];
     if let Face::Role(role) = face {
@@ -110,6 +111,7 @@ pub fn cell(cluster: &ClusterInfo, view: &GridView, node: NodeId, lang: Lang) ->
         }
         parts.extend(look.shown.summary(lang));
     }
+
     let faults = [
         (look.status == Status::Crashed, CRASHED),
         (look.status == Status::Paused, PAUSED),
@@ -118,6 +120,7 @@ pub fn cell(cluster: &ClusterInfo, view: &GridView, node: NodeId, lang: Lang) ->
         (look.blocked.is_some(), BLOCKED),
     ];
     parts.extend(faults.iter().filter(|(holds, _)| *holds).map(|(_, it)| it.get(lang).into()));
+
     let told = match (&view.hearing, face, &view.spread) {
         (Some(hearing), ..) => Some(heard(cluster, hearing, lang)),
         (None, Face::Belief(held), Some(spread)) => {

@@ -100,6 +100,7 @@ fn use_grid(painted: &Painted) -> Html {
     let (element, below, above) = (use_node_ref(), use_node_ref(), use_node_ref());
     let size = use_size(&props.surface, &element, (860.0, 400.0));
     let grid = Grid::new(props.view.faces.len(), Size::new(size.0, size.1));
+
     let drag = use_state_eq(|| None);
     let canvases = use_mut_ref(Canvases::default);
     let next = Canvases {
@@ -109,8 +110,10 @@ fn use_grid(painted: &Painted) -> Html {
     };
     let (elements, paint) = ([below.clone(), above.clone()], *paint);
     use_effect(move || canvases.borrow_mut().change_to(next, &grid, &elements, paint));
+
     let handlers = Handlers { props: props.clone(), element: element.clone(), grid, drag };
     let class = classes!("node-grid", "drawing", (props.aim == Aim::Areas).then_some("marking"));
+
     html! {
         <div
             ref={element} {class} role="application" tabindex="0"

@@ -80,6 +80,7 @@ impl Cells for LogCells {
     fn draw(&self, _: &Stage, state: &State, on_click: Option<&Callback<CellClick>>) -> Html {
         let Some(on_click) = on_click else { return Html::default() };
         let (table, mut rows) = (&self.table, Vec::new());
+
         for server in &table.logs.servers {
             let (node, mut shapes) = (server.node, Vec::new());
             for placed in state.nodes.get(node.index()).iter().flat_map(|it| &it.items) {
@@ -105,11 +106,13 @@ impl Cells for LogCells {
             let name = self.names[node.index()].clone();
             rows.push(html! { <g class="row" role="group" aria-label={name}>{ for shapes }</g> });
         }
+
         if let Some((room, first)) = state.earlier {
             let click = CellClick::Back(table.logs.longest().saturating_sub(first - 1));
             let target = Rect::around(room.centre(), HIT, HIT);
             rows.push(button(&target, strings::EARLIER.get(self.lang), None, on_click, click));
         }
+
         html! { <g class="logs">{ for rows }</g> }
     }
 

@@ -66,6 +66,7 @@ impl LaidOut {
     /// There is one cross, and a response that violates a consistency guarantee takes priority.
     pub(crate) fn with_violation(source: Source, violation: Option<u32>) -> LaidOut {
         let Source { lang, cluster, overview, content, plan, axes, highlight, lanes, .. } = &source;
+
         let overlay = |lanes: &LaneLayer| {
             // A lane that hidden nodes share shows only the ends of messages.
             let mut axes = axes.clone();
@@ -79,6 +80,7 @@ impl LaidOut {
         if let Some(mark) = content.window.marks.iter().find(|mark| Some(mark.event) == violation) {
             overlay.violation.get_or_insert(axes.point(mark.time, mark.node.index()));
         }
+
         let (order, lang) = (&plan.order[..], *lang);
         let input = SceneInput {
             axes,
@@ -91,6 +93,7 @@ impl LaidOut {
             lang,
         };
         let scene = annotated_scene(&input, &annotations);
+
         LaidOut {
             overlay: Rc::new(overlay),
             annotations: Rc::new(annotations),

@@ -30,9 +30,11 @@ pub fn draw(props: &SpacetimeProps, diagram: &LaidOut, batches: &[Batch]) -> Htm
     // Many nodes have too many arrows in flight to dash them in every frame.
     let is_covered = has_many_nodes(&props.cluster);
     let is_dashed = !is_covered && !props.hides_future;
+
     let seen = if props.hides_future { axes.along(time) } else { f64::MAX };
     let seen = diagram.scene.latest_change(axes, seen);
     let so_far = BarsProps { diagram: diagram.clone(), seen, on_event: props.on_event.clone() };
+
     let targets = HitsProps {
         draw_queue: props.draw_queue.clone(),
         seen: props.hides_future.then(|| last_revealed(props, diagram)),
@@ -49,10 +51,12 @@ pub fn draw(props: &SpacetimeProps, diagram: &LaidOut, batches: &[Batch]) -> Htm
         seen: targets.seen,
         dead_end: props.dead_end.filter(|end| !props.hides_future || end.from <= time),
     };
+
     let (class, width, height) =
         (moving_class(&props.cluster), px(axes.size.width), px(axes.size.height));
     let (unseen, gliding) =
         props.glide.as_ref().map(|it| (it.draw)(&it.glide, props, diagram)).unzip();
+
     html! {
         <>
             { memo(ground, diagram.clone()) }

@@ -259,12 +259,14 @@ pub fn spacetime(props: SpacetimeProps) -> Html {
 fn use_spacetime(props: &SpacetimeProps) -> Html {
     let (element, layers) = (use_node_ref(), use_node_ref());
     let size = use_size(&props.surface, &element, props.size);
+
     let drag = use_mut_ref(DragState::default);
     let viewport = use_mut_ref(|| Viewport::new(props, size));
     let update = use_force_update();
     viewport.borrow_mut().follow(props, size, &drag.borrow());
     let view = viewport.borrow().view;
     let props = &SpacetimeProps { scale: viewport.borrow().scale.clone(), ..props.clone() };
+
     let wanted = WindowRequest::new(props, view, revealed(props));
     let content =
         use_memo((wanted, props.revision), |(wanted, _)| props.window.emit(wanted.clone()));
@@ -272,13 +274,16 @@ fn use_spacetime(props: &SpacetimeProps) -> Html {
     let diagram = use_memo((source, props.violation), |(source, violation)| {
         LaidOut::with_violation(source.clone(), *violation)
     });
+
     let (surface, scroller) = (props.surface.clone(), element.clone());
     use_effect_with(culprits_in_view(props, &diagram, size), move |corner| {
         corner.inspect(|corner| surface.scroll_to(&scroller, corner.x, corner.y));
     });
+
     let batches = use_memo((*diagram).clone(), timed::batches);
     let Size { width, height } = diagram.axes.size;
     let style = format!("width:{}px;height:{}px", px(width), px(height));
+
     let callbacks = PointerCallbacks {
         props,
         layers: &layers,
@@ -289,6 +294,7 @@ fn use_spacetime(props: &SpacetimeProps) -> Html {
     };
     let tells = props.told.as_ref().filter(|told| !told.is_empty()).map(|_| "tells");
     let class = classes!("spacetime", "drawing", props.down.then_some("down"), tells);
+
     html! {
         <div {class}>
             <div

@@ -53,6 +53,7 @@ impl Viewport {
         } else {
             (widest_legible(props, length_px), props.scale.clone())
         };
+
         Viewport {
             view,
             scale,

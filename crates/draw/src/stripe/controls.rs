@@ -33,6 +33,7 @@ pub(super) fn use_bits(props: &BitsProps) -> Html {
     let picked = use_state(|| cells.selected.disks.clone());
     let selected = Selected::new(&cells.stripe, &picked, &*live.possible_secrets);
     let here = nearest_bit(&cells.stripe, *cursor);
+
     let on_bit = on_click.clone().map(|on_click| {
         let (stripe, cursor) = (cells.stripe.clone(), cursor.setter());
         Callback::from(move |at: BitIndex| {
@@ -45,6 +46,7 @@ pub(super) fn use_bits(props: &BitsProps) -> Html {
     let on_key = on_key(cells.stripe.clone(), here, cursor.setter(), on_bit.clone());
     let on_share = Callback::from(move |disk| picked.set(toggled(&picked, disk)));
     let controls = Controls { id: &live.id, cursor: here, on_bit, on_key, on_share };
+
     let cells = BitCells { selected, ..cells.clone() };
     html! {
         <>

@@ -60,6 +60,7 @@ impl Slots {
 pub(super) fn draw(cells: &BitCells, stage: &Stage, controls: Option<&Controls>) -> Html {
     let (stripe, slots) = (&cells.stripe, Slots::new(cells, stage.heads.width()));
     let (mut shapes, mut all) = (Vec::new(), Vec::new());
+
     // The checkbox comes first. Behind hidden bits it would seem to belong to the next disk.
     let first_bit = usize::from(stripe.has_shares);
     for (row, shard) in stripe.shards.iter().enumerate() {
@@ -77,6 +78,7 @@ pub(super) fn draw(cells: &BitCells, stage: &Stage, controls: Option<&Controls>)
             shapes.push(checkbox(cells, shard.node, &slots.at(&room, 0), controls));
         }
     }
+
     html! {
         <g class="stripe" role="group" aria-label={stripe.title.get(cells.lang).to_string()}>
             { bits(cells, all, controls) }

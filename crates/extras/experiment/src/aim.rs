@@ -146,6 +146,7 @@ pub(crate) fn check(
         }
         has_target = true;
     }
+
     Ok(())
 }
 
@@ -159,6 +160,7 @@ pub(crate) fn resolve(
     let (until, mut tracks) = (setup.until, std::mem::take(&mut schedule.aimed));
     setup.faults = schedule.merged();
     let mut sim = Simulation::new(&setup);
+
     let mut next = tracks.iter().filter_map(Track::due).min();
     while let Some(now) = next.filter(|now| *now <= until && !sim.is_flooded()) {
         setup.until = Time(now.us().saturating_sub(1));
@@ -184,6 +186,7 @@ pub(crate) fn resolve(
         let dues = tracks.iter().filter_map(Track::due);
         next = dues.filter_map(|due| if due > now { Some(due) } else { retry }).min();
     }
+
     let own = tracks.iter().filter(|it| it.random_until.is_none()).flat_map(|it| &it.faults);
     let mut missed = own.filter(|it| FaultParts::of(&it.fault).nodes().any(|node| node >= LEADER));
     (setup.faults, missed.next().cloned())

@@ -97,10 +97,12 @@ impl Fixed {
             *ties_spread = true;
             return Ok(());
         }
+
         let is_instant =
             matches!(self.other, Some(Other::ForcedWrite | Other::LazyWrite)) && text == "0";
         let value = (!is_instant).then(|| vary::axis_value(&self.variable, text)).transpose()?;
         let number = value.as_ref().and_then(|value| value.number).unwrap_or(0);
+
         match self.other {
             Some(Other::Duplication) => {
                 let network = &mut scenario.network;

@@ -71,8 +71,10 @@ fn of_scenario(
         ];
         lists.iter_mut().zip(texts).for_each(|(list, text)| list.push((&setting.label, text)));
     }
+
     let [requests, faults, late, regions] = lists.map(|list| first_of_settings(&list));
     let ms = experiment.regions.map_or(0, |it| it.latency_ms);
+
     let notes = [
         requests.map(|list| {
             localized!(
@@ -156,6 +158,7 @@ pub(crate) fn of_sides(
 fn of_chaos(experiment: &Experiment) -> Vec<LocalizedText> {
     let Experiment { scenario, chaos, measure, .. } = experiment;
     let has = |kind: Outage| chaos.iter().any(|item| item.key() == kind.key());
+
     let is_cut = |fault: &Fault| {
         matches!(fault, Fault::Partition { .. } | Fault::Cut { .. } | Fault::CutOneWay { .. })
     };
@@ -164,11 +167,13 @@ fn of_chaos(experiment: &Experiment) -> Vec<LocalizedText> {
         has(Outage::Partition),
         scenario.faults.iter().chain(&experiment.aimed).any(|it| is_cut(&it.fault)),
     ];
+
     let shifts = chaos.iter().any(|item| matches!(item, Chaos::Shift { .. }));
     let never_ends = Outage::ALL.into_iter().any(has) && heal_time(chaos).is_none();
     let is_of_leader =
         matches!(measure, Measure::Failover | Measure::Reelection | Measure::Leaderless);
     let has_twin = scenario.faults.iter().any(|it| matches!(it.fault, Fault::Twin { .. }));
+
     let notes = [
         (
             is_of_leader && !scenario.faults.is_empty() && !experiment.has_aims(),
@@ -204,6 +209,7 @@ fn of_chaos(experiment: &Experiment) -> Vec<LocalizedText> {
             "随机故障一直持续到运行结束，许多运行来不及恢复；请在“chaos”中加入“heal”",
         ),
     ];
+
     let notes = notes.into_iter().filter(|(applies, ..)| *applies);
     notes.map(|(_, en, zh)| LocalizedText::new(en, zh)).collect()
 }
@@ -256,6 +262,7 @@ fn of_params(grid: &Grid, templates: &[Template], protocols: &dyn Protocols) -> 
         let keys = it.scenario.params.changed().map(|(key, _)| key);
         keys.filter(|key| !it.ties_spread || *key != tied::SPREAD)
     });
+
     let mut notes = Vec::new();
     for key in BTreeSet::from_iter(changed) {
         let affected = settings().filter(|(_, template)| template.unused.contains(&key));
@@ -271,6 +278,7 @@ fn of_params(grid: &Grid, templates: &[Template], protocols: &dyn Protocols) -> 
         }
     }
     notes.extend(of_suspicion(templates));
+
     let setup =
         |it: &Template| registry::setup_of(protocols.make(&it.scenario).ok()?, &it.scenario).ok();
     let sizes = settings().filter_map(|(setting, template)| {
@@ -283,6 +291,7 @@ fn of_params(grid: &Grid, templates: &[Template], protocols: &dyn Protocols) -> 
     let sizes = listed(&sizes.collect::<Vec<_>>());
     notes
         .extend((!sizes.is_empty()).then(|| localized!("Quorum size: {sizes}", "Quorum：{sizes}")));
+
     notes.extend(templates.first().and_then(setup).and_then(|setup| of_twins(&setup)));
     notes
 }
@@ -340,6 +349,7 @@ fn of_durability(
     if *measure != Measure::Lost || !scenario.faults.is_empty() {
         return None;
     }
+
     let (life_ms, repair_ms) = (f64::from(up_ms), f64::from(down_ms));
     let mut losses = Vec::new();
     for (setting, template) in grid.settings.iter().zip(templates) {
@@ -355,6 +365,7 @@ fn of_durability(
             "{label}{percent}%（MTTDL {seconds} 秒）"
         ));
     }
+
     let losses = joined(losses, StaticText::new("; ", "；"));
     Some(localized!(
         "Data loss in the Markov model, where disks fail independently and a replacement is \

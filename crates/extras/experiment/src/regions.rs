@@ -65,6 +65,7 @@ impl Regions {
                 "区域可以有 2 至 {COUNT_MAX} 个，相距 1 至 {LATENCY_MS_MAX} 毫秒"
             ));
         }
+
         let placement = self.placement(cluster);
         if placement.iter().all(|region| *region == 0) {
             return error(localized!(
@@ -73,6 +74,7 @@ impl Regions {
                 "没有角色相同的节点，所有节点都在同一区域；请用“ln”为各条链路设置延迟"
             ));
         }
+
         let latency = Latency::Fixed { us: u64::from(self.latency_ms) * 1_000 };
         let nodes = || cluster.nodes.iter().map(|node| node.id).zip(&placement);
         for (from, here) in nodes() {

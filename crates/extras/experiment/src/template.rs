@@ -72,6 +72,7 @@ impl Template {
         let cluster = protocol.cluster();
         let node_seconds = cluster.nodes.len() as u64 * scenario.until.us() / 1_000_000;
         Limit::NODE_SECONDS.check(node_seconds)?;
+
         let network = scenario.network.clone();
         if let Some(regions) = experiment.regions {
             regions.apply(&mut scenario.network, &cluster)?;
@@ -83,16 +84,19 @@ impl Template {
             clients = Some(found);
         }
         let is_varied = experiment.vary.iter().any(|vary| vary.key == SALT);
+
         let setup = registry::setup_of(protocol, &scenario)?;
         let (subject, redundancy) = (Subject::of(&setup), redundancy(&setup));
         let targets = Targets::new(&cluster, servers(&setup, &cluster), redundancy.is_some());
         let salt = info.specs.iter().find(|spec| spec.key == SALT && !is_varied).copied();
+
         aim::check(&setup, &targets.servers, &aimed)?;
         if !experiment.at_leader.is_empty() {
             aim::check_leader("chaos", &setup)?;
         }
         let unused = notes::unused(&setup.protocol, &scenario.params);
         let make = if experiment.has_aims() { protocols.maker() } else { None };
+
         let mut template = Template {
             scenario,
             network,
@@ -108,9 +112,11 @@ impl Template {
             salt,
             node_seconds,
         };
+
         template.check_aims(experiment)?;
         template.check_chaos(&experiment.chaos)?;
         template.check_size(experiment, protocols.infos())?;
+
         let typical = template.typical(experiment);
         validate::well_formed(&typical, protocols.infos())?;
         template.subject = Subject::of(&registry::setup_of(setup.protocol, &typical)?);

@@ -64,6 +64,7 @@ pub fn variables(
         }
     });
     let mut variables: Vec<Variable> = params.collect();
+
     let constants = protocols.script(scenario).map(|script| script.constants).unwrap_or_default();
     for (name, value) in constants {
         let prefix = if [LATENCY, LOSS].contains(&&*name) { CONSTANT_PREFIX } else { "" };
@@ -71,6 +72,7 @@ pub fn variables(
         let present = value.trim_matches(['"', '\'']).to_string();
         variables.push(Variable { key, title, present, kind: VariableKind::Constant(name) });
     }
+
     let link = scenario.network.default;
     let latency = print_time(Time(link.latency.mean_us()));
     let network = [
@@ -82,6 +84,7 @@ pub fn variables(
         let key = format!("{}{name}", if is_taken { NETWORK_PREFIX } else { "" });
         variables.push(Variable { key, title: LocalizedText::new(en, zh), present, kind });
     }
+
     Ok(variables)
 }
 
@@ -156,6 +159,7 @@ pub(crate) fn axis_value(variable: &Variable, text: &str) -> Result<AxisValue, E
         position: None,
         ..ExperimentError::expected(KEY, span, en, zh)
     };
+
     let (label, number) = match variable.kind {
         VariableKind::Latency => {
             let us = parse_time(span).ok().map(Time::us);
@@ -207,6 +211,7 @@ pub(crate) fn apply(
             VariableKind::Latency | VariableKind::Loss => {}
         }
     }
+
     let mut has_new_requests = false;
     if !constants.is_empty() {
         scenario = protocols.with_constants(&scenario, &constants)?;
@@ -218,6 +223,7 @@ pub(crate) fn apply(
             scenario.requests = new.scenario.requests;
         }
     }
+
     let varied = protocols.make(&scenario)?.cluster();
     let nodes = Renumbering::new(cluster, &varied).with_twins(&side.faults, varied.nodes.len());
     if !has_new_requests {
@@ -227,6 +233,7 @@ pub(crate) fn apply(
     scenario.faults =
         side.faults.iter().map(|timed| nodes.fault(timed)).collect::<Result<_, _>>()?;
     scenario.network = nodes.network(&scenario.network);
+
     for (variable, value) in values {
         match (&variable.kind, value.number) {
             (VariableKind::Latency, Some(us)) => scale_latency(&mut scenario.network, us)?,

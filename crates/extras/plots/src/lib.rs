@@ -62,12 +62,15 @@ pub fn Plot(props: &PlotProps) -> Html {
     let PlotProps { lang, kind, statistic, selected, .. } = *props;
     let (container, picture) = (use_node_ref(), use_node_ref());
     let width = use_size(&props.surface, &container, (FIRST_WIDTH, 0.0)).0.max(WIDTH_MIN);
+
     let inputs = (props.data.clone(), kind, statistic, selected, width, lang);
     let scene = use_memo(inputs, |(data, ..)| {
         layout(&PlotSpec { data, kind, statistic, selected, width, lang })
     });
+
     let pointer = use_state_eq(|| None::<Point>);
     let hovered = pointer.and_then(|point| scene.target_at(point)).copied();
+
     let locate = {
         let (surface, picture) = (props.surface.clone(), picture.clone());
         move |event: &MouseEvent| {
@@ -84,11 +87,13 @@ pub fn Plot(props: &PlotProps) -> Html {
         typed.set(None);
         event
     });
+
     let describe = |mark: Mark| props.data.describe(mark, lang);
     let description = selected.and_then(describe);
     let readout = hovered.and_then(|target| describe(target.mark)).or(description.clone());
     let rank = selected.and_then(|mark| props.data.find(mark)).map_or(0, |(index, _)| index + 1);
     let runs = props.data.samples.iter().map(|sample| sample.len()).max().unwrap_or(0);
+
     html! {
         <div class={classes!("plot", kind.key())} ref={container}>
             <style>{ STYLES }</style>

@@ -28,6 +28,7 @@ pub fn table((data, kind, statistic, lang): &(Rc<PlotData>, PlotKind, Statistic,
         statistics
             .extend([Statistic::P10, Statistic::P90].into_iter().filter(|it| it != statistic));
     }
+
     let row = |(setting, sample): (&Setting, &Sample)| {
         let cell = |statistic: &Statistic| {
             let text = sample.estimate(*statistic).map(|it| numbers::estimate(&it, unit, lang));
@@ -42,10 +43,12 @@ pub fn table((data, kind, statistic, lang): &(Rc<PlotData>, PlotKind, Statistic,
             </tr>
         }
     };
+
     let fixed = [SETTING.get(lang), RUNS.get(lang), no_value(unit, lang)].map(String::from);
     let headers = fixed.into_iter().chain(statistics.iter().map(|statistic| statistic.title(lang)));
     let headers = headers.map(|text| html! { <th scope="col">{ capitalized(&text) }</th> });
     let caption = capitalized(data.measure.title().get(lang)) + INTERVALS.get(lang);
+
     html! {
         <div class="hidden">
             <table>

@@ -134,6 +134,7 @@ impl Responses {
                 }
             }
         }
+
         let open = if explained + 1 < length { open } else { None };
         Decision::Violated(Violated {
             operation: self.0[length - 1].1,

@@ -57,6 +57,7 @@ fn check(operations: &[Operation<CollectionAction>], is_queue: bool, budget: &Bu
         let suspect = Some(responses.until(index));
         Finding::Illegal(Illegal { reason, explained: 0, suspect, is_proven })
     };
+
     responses.decide(|until| {
         let operations = history_until(operations, until);
         if let Some(found) = surplus(&operations) {

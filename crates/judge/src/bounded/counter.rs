@@ -38,11 +38,13 @@ pub fn counter(operations: &[Operation<Counter>], initial: i64) -> Decision {
         }
     }
     events.sort_unstable();
+
     let mut all = Sums::default();
     let mut sessions: Table<u32, Sums> = Table::default();
     // By read: the additions that it must include, and those that its session had begun.
     let mut at_invocation = vec![([0; 2], [0; 2]); operations.len()];
     let mut decision = Decision::undecided(Cause::NeverRead);
+
     for (index, at) in events {
         let Operation { session, action, asked, outcome, .. } = operations[at];
         let own = sessions.entry(session).or_default();

@@ -32,6 +32,7 @@ pub fn register_levels(
     if *linearizable == Decision::Holds {
         return decisions;
     }
+
     let responses = Responses::of(operations);
     let explained = responses.explained(linearizable);
     let bytes = operations.len() * OPERATION_BYTES;
@@ -40,12 +41,14 @@ pub fn register_levels(
         decisions.extend(Level::ALL[1..].iter().map(|level| (*level, undecided.clone())));
         return decisions;
     }
+
     let verdicts =
         |operations: &[Operation]| budget.holding(bytes, || verdicts(operations, initial, budget));
     let history = History::new(operations, initial);
     let unwritten = first_unwritten_read(operations, &history);
     let partial = history.is_ambiguous.then(|| verdicts(&unambiguous(operations, &history)));
     let (all, repeated) = (verdicts(operations), repeated_value(operations, initial));
+
     for level in Level::ALL[1..].iter().copied().rev() {
         let cause = budget.spend(0).err().unwrap_or(match repeated {
             Some(cause) if history.is_ambiguous => cause,

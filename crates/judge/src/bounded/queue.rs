@@ -48,6 +48,7 @@ pub(super) fn reordering(operations: &[Operation<CollectionAction>]) -> Option<(
         }
     }
     dequeues.sort_unstable();
+
     let stays = stays(operations, &timeouts);
     // For each stay: the one that ends last so far, and since when the queue has not been empty.
     let mut longest: Vec<(Stay, u32)> = Vec::with_capacity(stays.len());
@@ -59,10 +60,12 @@ pub(super) fn reordering(operations: &[Operation<CollectionAction>]) -> Option<(
             _ => (*stay, stay.start),
         });
     }
+
     let before = |index: u32| {
         let count = stays.partition_point(|stay| stay.start < index);
         count.checked_sub(1).map(|last| longest[last])
     };
+
     dequeues.into_iter().find_map(|(index, dequeue, found)| {
         let invoked = operations[dequeue].asked;
         let (stay, limit) = match found {

@@ -125,6 +125,7 @@ fn search_prefix(
         let suspect = Some(responses.until(index));
         return Finding::Illegal(Illegal { reason, explained: 0, suspect, is_proven });
     }
+
     let mut observed = Table::default();
     for step in operations.iter().map(RegisterAccess::of) {
         for value in [step.expects, step.differs_from].into_iter().flatten() {
@@ -134,6 +135,7 @@ fn search_prefix(
     }
     let number = |value: Value| observed.get(&value).copied().unwrap_or(UNOBSERVED);
     let (steps, calls) = number_actions(operations, |it| Some(RegisterAccess::of(it).map(number)));
+
     let mut needed_until = vec![if is_proven { 0 } else { u32::MAX }; observed.len() + 1];
     for call in &calls {
         if let Some(value) = steps[call.action as usize].expects {
@@ -141,6 +143,7 @@ fn search_prefix(
             *until = call.response.unwrap_or(u32::MAX).max(*until);
         }
     }
+
     let finding = search(&mut Register { steps, needed_until }, &calls, number(initial), budget);
     finding.because(Anomaly::Order(Reason::NoOrder), is_proven)
 }
@@ -222,11 +225,13 @@ fn impossible_value(
     initial: Value,
 ) -> Option<(u32, Anomaly)> {
     let end = |at: usize| operations[at].response().unwrap_or(u32::MAX);
+
     // By value: of the writes that have begun, the one that completes last.
     let mut writes: Table<Value, Option<usize>> = Table::from_iter([(initial, None)]);
     // The witness that was invoked last, and the last one with another value.
     let mut witnesses: [Option<Witness>; 2] = [None; 2];
     let mut replaced_by: Vec<Option<usize>> = Vec::with_capacity(operations.len());
+
     for (index, at) in Responses::of(operations).0 {
         while let Some(next) = operations.get(replaced_by.len()).filter(|it| it.asked < index) {
             let invoked = replaced_by.len();

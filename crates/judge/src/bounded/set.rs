@@ -58,6 +58,7 @@ pub fn set(operations: &[Operation<Set>], level: SetLevel) -> Decision {
             adds.entry(element).or_default().push(at);
         }
     }
+
     let (mut known, mut reads) = (BTreeMap::new(), Vec::new());
     for since @ (index, at) in Responses::of(operations).0 {
         let elements = operations[at].action.elements();
@@ -68,10 +69,12 @@ pub fn set(operations: &[Operation<Set>], level: SetLevel) -> Decision {
             known.last_read = known.last_read.max(read);
         }
     }
+
     let Some(last) = reads.iter().map(|(_, at, _)| operations[*at].asked).max() else {
         return Decision::undecided(Cause::NeverRead);
     };
     let is_lost = |known: &Known| known.last_read < Some(last);
+
     // Each element with the index after which every read must return it.
     let due = known.iter().filter_map(|(element, known)| match level {
         SetLevel::NoStaleReads => Some((known.since.0, *element)),
@@ -82,6 +85,7 @@ pub fn set(operations: &[Operation<Set>], level: SetLevel) -> Decision {
     });
     let mut due: Vec<(u32, i64)> = due.collect();
     due.sort_unstable();
+
     let predecessors = predecessors(operations);
     for (index, at, elements) in reads {
         let mut found = BTreeSet::new();

@@ -18,6 +18,7 @@ pub(super) fn run<O: Object>(search: &Search<O>, initial: &BTreeMap<u32, O::Stat
         responses.extend(responded(operation).map(|index| (index, at)));
     }
     responses.sort_unstable();
+
     let mut points = vec![search.start(initial)];
     let mut looked_at = 0;
     for (number, response) in responses.into_iter().enumerate() {
@@ -48,6 +49,7 @@ pub(super) fn run<O: Object>(search: &Search<O>, initial: &BTreeMap<u32, O::Stat
         }
         points = explained;
     }
+
     Found::SomeOrder
 }
 

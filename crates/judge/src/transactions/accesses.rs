@@ -81,6 +81,7 @@ fn external_reads(
             }
         }
     }
+
     for reads in reads.values_mut() {
         reads.sort_by_key(|read| read.versions.len());
     }
@@ -160,11 +161,13 @@ impl Writes<'_> {
     ) -> Result<Versions, Violation> {
         let mut writers = self.ordered_writers(key, reads, committed)?;
         let ordered: BTreeSet<usize> = writers.iter().map(|writer| writer.transaction).collect();
+
         let others = self.versions[&key].iter().filter(|(writer, _)| committed[**writer]);
         let others = others.filter(|(writer, _)| !ordered.contains(writer));
         writers.extend(others.filter_map(|(writer, own)| {
             Some(Writer { transaction: *writer, version: *own.last()? })
         }));
+
         let mut versions = Versions::new(key.number, key.is_list, writers, ordered.len());
         for ExternalRead { reader, versions: found } in reads {
             let mut read = Read { reader: *reader, index: 0 };
@@ -182,6 +185,7 @@ impl Writes<'_> {
             }
             versions.reads.push(read);
         }
+
         versions.reads.sort();
         versions.reads.dedup();
         Ok(versions)
@@ -206,6 +210,7 @@ impl Writes<'_> {
         } else {
             Vec::new()
         };
+
         let mut runs = ordered.chunk_by(|one, next| one.1 == next.1).peekable();
         let mut writers = Vec::new();
         while let Some(run) = runs.next() {

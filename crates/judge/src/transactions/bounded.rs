@@ -62,6 +62,7 @@ pub fn check_levels(
     if let Err(cause) = budget.fits(bytes) {
         return Level::ALL.map(|level| (level, Decision::undecided(cause))).into();
     }
+
     let mut checker = Checker {
         prefixes: Prefixes::new(transactions),
         responses: Responses::new(transactions.iter().map(|transaction| transaction.outcome)),
@@ -71,6 +72,7 @@ pub fn check_levels(
         prepared: None,
         decisions: BTreeMap::new(),
     };
+
     let steps = STEPS + STEPS_PER_ITEM * items as u64;
     budget.holding(bytes, || {
         // The strongest level usually settles all others, and is the quickest to check.
@@ -145,12 +147,14 @@ impl Checker<'_> {
         if let Err(cause) = budget.spend(self.responses.until(until) * 32) {
             return open(cause);
         }
+
         self.prepared.take_if(|prepared| prepared.until != until);
         let Prepared { renamed, unambiguous, .. } = self.prepared.get_or_insert_with(|| {
             let renamed = Renamed::new(self.prefixes.until(until), initial);
             let unambiguous = History::new(&renamed.unambiguous(), VersionOrder::Unknown);
             Prepared { until, renamed, unambiguous }
         });
+
         let cause = match (check(unambiguous, level, budget), renamed.cause) {
             (Ok(Some(violation)), _) => {
                 let last = last_response(&violation, self.transactions, until);
@@ -167,6 +171,7 @@ impl Checker<'_> {
             (Ok(None), Some(cause)) => cause,
             (Err(cause), _) => return open(cause),
         };
+
         let Some(choices) = renamed.choices() else {
             let prefix = self.prefixes.until(until);
             let is_strict = level == Level::StrictSerializable;
@@ -182,6 +187,7 @@ impl Checker<'_> {
                 Err(cause) => return open(cause),
             }
         }
+
         let reason = Violation::NoVersionOrder;
         Finding::Illegal(Illegal { reason, explained: 0, suspect: None, is_proven: false })
     }

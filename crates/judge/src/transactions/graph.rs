@@ -64,6 +64,7 @@ impl<L: Copy> Graph<L> {
         let mut is_entered = vec![false; self.nodes()];
         let mut is_left = vec![false; self.nodes()];
         let (mut left, mut back_ends) = (Vec::new(), Vec::new());
+
         for root in 0..self.nodes() {
             let mut path = Vec::new();
             if !is_entered[root] {
@@ -86,6 +87,7 @@ impl<L: Copy> Graph<L> {
                 }
             }
         }
+
         left.reverse();
         back_ends.sort();
         back_ends.dedup();
@@ -145,6 +147,7 @@ impl<L: Copy> Search<'_, L> {
     fn cycle(&mut self, start: usize, first: &[Edge<L>], longest: usize) -> Option<Cycle<L>> {
         let (mut queue, mut visited) = (VecDeque::new(), Vec::new());
         let (mut node, mut length, mut edges) = (start, 0, first);
+
         let cycle = loop {
             for edge in edges {
                 let length = length + usize::from(edge.label.is_some());
@@ -167,6 +170,7 @@ impl<L: Copy> Search<'_, L> {
             }
             edges = self.graph.edges(node);
         };
+
         self.visits = self.visits.saturating_add(visited.len());
         for node in visited {
             self.steps[node] = None;

@@ -59,6 +59,7 @@ fn violation(
         let transactions = history.iter().enumerate();
         transactions.flat_map(|(at, it)| it.accesses.iter().map(move |access| (at, access)))
     };
+
     let mut writers = Writers::default();
     for (second, access) in accesses() {
         let (key, Some(value)) = (access.key().number, access.written()) else { continue };
@@ -66,6 +67,7 @@ fn violation(
         let own = if initial.get(&key) == Some(&value) { repeats(second) } else { Ok(second) };
         writers.entry((key, value)).and_modify(|it| *it = it.and_then(repeats)).or_insert(own);
     }
+
     let (mut longest, mut ambiguity) = (BTreeMap::<u32, &[i64]>::new(), None);
     for (reader, access) in accesses() {
         let (key, mut seen) = (access.key().number, BTreeSet::new());
@@ -86,6 +88,7 @@ fn violation(
             *known = access.found();
         }
     }
+
     match write_cycle(history, &writers, longest) {
         None => ambiguity.map_or(Ok(None), Err),
         cycle => Ok(cycle),
@@ -101,6 +104,7 @@ fn write_cycle(
         let writer = writers.get(&(key, value))?.ok()?;
         matches!(history[writer].outcome, Outcome::Ok(_)).then_some((writer, value))
     };
+
     let mut graph = Graph::new(history.len());
     let mut add = |key, (before, older), (after, newer)| {
         let reason = Reason::WriteWrite { key, older, newer };
@@ -108,10 +112,12 @@ fn write_cycle(
             graph.add_edge(before, after, Some(Dependency { before, after, reason }));
         }
     };
+
     for (key, list) in lists {
         let writes: Vec<_> = list.iter().filter_map(|value| committed(key, *value)).collect();
         writes.windows(2).for_each(|pair| add(key, pair[0], pair[1]));
     }
+
     // Only a transaction's last write to a register is a version.
     let last_write = |accesses: &[Access], key: u32| {
         accesses.iter().rev().filter(|it| it.key().number == key).find_map(Access::written)
@@ -127,6 +133,7 @@ fn write_cycle(
             }
         }
     }
+
     let cycle = graph.shortest_cycle(CYCLE_STEPS)?;
     Some(Violation::Cycle(cycle.into_iter().map(|(_, dependency)| dependency).collect()))
 }

@@ -67,6 +67,7 @@ impl Renamed {
         let taken = all.flat_map(|it| it.found().iter().copied().chain(it.written()));
         let taken: BTreeSet<i64> = taken.filter(|value| *value < 0).collect();
         let mut names = (i64::MIN..0).filter(|name| !taken.contains(name));
+
         let mut sources = Table::default();
         for ((key, value), places) in repeated {
             let mut writes = Vec::new();

@@ -41,9 +41,11 @@ pub fn serial_order(
         .filter(|it| it.asked <= until && !matches!(it.outcome, Outcome::Failed(_)))
         .collect();
     counted.sort_by_key(|transaction| transaction.asked);
+
     let mut keys = Table::default();
     let mut store =
         Store { steps: Vec::new(), contents: Table::default(), states: States::default() };
+
     let (mut state, mut operations) = (Vec::new(), Vec::new());
     for (transaction, action) in counted.into_iter().zip(0_u32..) {
         let mut steps = Vec::new();
@@ -70,6 +72,7 @@ pub fn serial_order(
         let Transaction { session, asked, outcome, .. } = *transaction;
         operations.push(Operation::new(session, 0, action, asked, outcome));
     }
+
     let (_, calls) = number_actions(&operations, |it| Some(it.action));
     let state = store.states.number(&state);
     search(&mut store, &calls, state, budget)

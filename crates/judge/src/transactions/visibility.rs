@@ -29,8 +29,10 @@ pub fn violation(
     let clocks = history.transactions * SESSIONS_AT_ONCE * size_of::<u32>();
     let mut bytes = 2 * dependencies.graph.bytes() + clocks;
     limits.budget.fits(bytes)?;
+
     let sources = Dependencies::without_versions(history, level);
     let Ok(order) = sources.graph.topological_order() else { return Ok(None) };
+
     let mut stale: BTreeMap<usize, BTreeSet<(usize, Read)>> = BTreeMap::new();
     let mut note = |key: usize, read: Read, seen: usize| {
         let versions = &history.keys[key];
@@ -45,6 +47,7 @@ pub fn violation(
         }
         limits.budget.fits(bytes)
     };
+
     let visibility = Visibility::new(history);
     if level == Level::Causal {
         for first in (0..history.sessions.len()).step_by(SESSIONS_AT_ONCE) {
@@ -55,6 +58,7 @@ pub fn violation(
         }
     }
     visibility.seen_directly(&mut note)?;
+
     // Such a read must be before a transaction that its own transaction has seen.
     let starts = stale.into_iter().map(|(reader, reads)| {
         let edges = reads.into_iter().flat_map(|(key, read)| {

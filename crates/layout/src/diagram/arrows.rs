@@ -106,9 +106,11 @@ pub(super) fn fit(
     let sent = axes.along(arrow.sent);
     let least = if arrow.end == ArrowEnd::Lost { LOST_MIN } else { 0.0 };
     let ended = axes.along(arrow.ended).max(sent + least);
+
     let (from_lane, to_lane) = (axes.across(sender.index()), axes.across(receiver.index()));
     let edge = |node, along: f64| occupied.edge(node, along.clamp(axes.start, axes.end));
     let towards = if to_lane > from_lane { 1.0 } else { -1.0 };
+
     // A message to its own sender leaves and returns on the side of its curve.
     let (leaves, arrives) = if sender != receiver {
         (towards, -towards)
@@ -119,7 +121,9 @@ pub(super) fn fit(
     };
     let start = from_lane + leaves * edge(sender, sent);
     let mut end = to_lane + arrives * edge(receiver, ended);
+
     arrow.waited_to = arrow.waited_to.map(|to| axes.place(axes.position(to), end));
+
     if let MessageEnd::Lost { reason, .. } = message.end {
         let stops = |one: &&Partition| one.covers(arrow.ended) && one.separates(sender, receiver);
         let partition =
@@ -156,6 +160,7 @@ fn arrow(
 ) -> Arrow {
     let (from_lane, to_lane) = (message.name.from.index(), message.name.to.index());
     let from = axes.point(message.sent_at, from_lane);
+
     let (ended, end, event) = match message.end {
         MessageEnd::InFlight { due } => (due, ArrowEnd::Unknown, None),
         MessageEnd::Delivered { arrived, event, .. } => (arrived, ArrowEnd::Delivered, Some(event)),
@@ -171,10 +176,12 @@ fn arrow(
         }
         _ => arrival.along(from.direction(arrival), -BEFORE_LANE),
     };
+
     let waited_to = match message.end {
         MessageEnd::Delivered { at, arrived, .. } if at > arrived => Some(axes.point(at, to_lane)),
         _ => None,
     };
+
     Arrow {
         message: message.id,
         kind: message.kind,

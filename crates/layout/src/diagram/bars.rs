@@ -186,6 +186,7 @@ impl Occupied {
 pub(super) fn pieces(axes: &Axes, bars: &[Bar]) -> (Vec<Piece>, Occupied) {
     let mut order: Vec<usize> = (0..bars.len()).rev().collect();
     sort_by_number(&mut order, |index| bars[*index].kind.layer());
+
     let mut occupied = vec![Vec::<(f64, f64)>::new(); axes.lanes.len()];
     let mut pieces = Vec::new();
     let mut strips = Vec::new();
@@ -217,6 +218,7 @@ pub(super) fn pieces(axes: &Axes, bars: &[Bar]) -> (Vec<Piece>, Occupied) {
             pieces.push(Piece { bar: index, rect, is_covered: false });
         }
     }
+
     pieces.append(&mut strips);
     (pieces, Occupied(occupied))
 }

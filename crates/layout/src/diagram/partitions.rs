@@ -49,6 +49,7 @@ pub(super) fn tints_and_cracks(
     let (mut tints, mut cracks) = (Vec::new(), Vec::<Crack>::new());
     let plot = axes.plot();
     let (first, last) = if axes.down { (plot.left, plot.right) } else { (plot.top, plot.bottom) };
+
     for partition in partitions {
         let Some(along) = in_view(axes, period(axes, partition.from, partition.to)) else {
             continue;

@@ -87,19 +87,23 @@ impl Scene {
         let SceneInput { axes, order, cluster, overview, content, overlay, highlight, lang } =
             *input;
         let window = &content.window;
+
         let mut bars = bars::bars(axes, cluster, content, &overlay.bars, lang);
         let has_lane = |bar: &&Bar| !content.has_shared_lane || order.contains(&bar.node);
         bars.extend(overlay.bars.iter().filter(has_lane).cloned());
         let (pieces, occupied) = bars::pieces(axes, &bars);
+
         let partitions = &overview.partitions;
         let (mut tints, cracks) = partitions::tints_and_cracks(axes, order, partitions, lang);
         tints.extend(
             window.bands.iter().filter_map(|band| partitions::cut_off(axes, band, partitions)),
         );
+
         let mut names: Vec<&str> = cluster.nodes.iter().map(|node| node.name.as_str()).collect();
         let shared = if content.has_shared_lane { content.hidden_nodes.first() } else { None };
         shared.iter().for_each(|node| names[node.index()] = REST.get(lang));
         let names = axes.names(&names);
+
         let lanes = order.iter().chain(shared);
         let mut scene = Scene {
             shapes: shapes(axes, window, cluster, highlight, lang),
@@ -113,6 +117,7 @@ impl Scene {
             pieces,
             ..Scene::default()
         };
+
         scene.label_axis(axes, lang);
         for (arrow, message) in scene.shapes.arrows.iter_mut().zip(&window.messages) {
             arrows::fit(axes, arrow, message, &occupied, order, partitions);
@@ -209,6 +214,7 @@ impl Scene {
         let SceneInput { axes, order, overlay, lang, .. } = *input;
         let mut in_bars = self.obstacles(input);
         annotations.strokes.iter().for_each(|stroke| in_bars.add_line(&stroke.points));
+
         let mut outside = in_bars.clone();
         for skipped in &self.breaks {
             in_bars.add_box(axes.rect(*skipped, (0.0, f64::MAX)));
@@ -218,6 +224,7 @@ impl Scene {
             outside.add_box(piece.rect);
         }
         overlay.crowd.iter().for_each(|band| outside.add_box(*band));
+
         // Where time runs down, lanes are too close for a label to fit between them.
         if !axes.down {
             for node in order.iter() {
@@ -227,6 +234,7 @@ impl Scene {
         for Crack { along, across, .. } in &self.cracks {
             outside.add_box(axes.rect(*along, (across - CRACK_HALF, across + CRACK_HALF)));
         }
+
         let mut named = f64::MIN;
         for Crack { along: (from, _), across, .. } in self.cracks.iter().copied() {
             let places = texts::at_crack(axes, PARTITION.get(lang), axes.place(from, across));
@@ -237,6 +245,7 @@ impl Scene {
                 named = from;
             }
         }
+
         if self.shapes.detail == Detail::Full {
             self.label_strokes(annotations, &mut outside);
             let labelled = self.label_culprits(input, annotations, &mut outside);
@@ -297,8 +306,10 @@ impl Scene {
         let arrows = self.shapes.arrows.iter().zip(&input.content.window.messages);
         let culprits = arrows.filter(|(_, message)| input.highlight.is_culprit(message));
         let (delayed, others): (Vec<_>, Vec<_>) = culprits.partition(|(arrow, _)| arrow.delayed);
+
         let mut texts_only = Obstacles::new(input.axes.plot(), &[]);
         self.texts.iter().for_each(|text| texts_only.add_box(text.label.rect));
+
         let mut labelled = Vec::new();
         for (arrow, message) in delayed.into_iter().chain(others) {
             let label = words_of(annotations, message.id).unwrap_or(&message.label);
@@ -330,6 +341,7 @@ impl Scene {
     ) {
         let [kind] = input.cluster.message_kinds.as_slice() else { return };
         let is_imported = input.cluster.unit.is_imported();
+
         for (arrow, message) in self.shapes.arrows.iter().zip(&input.content.window.messages) {
             let is_named = message.label == kind.name || input.highlight.is_culprit(message);
             let has_words = words_of(annotations, message.id).is_some();
@@ -368,6 +380,7 @@ impl Scene {
         if kinds.len() <= 1 {
             return;
         }
+
         let mut named_at = vec![f64::MIN; kinds.len()];
         for arrow in &self.shapes.arrows {
             let kind = usize::from(arrow.kind);
@@ -418,6 +431,7 @@ impl Scene {
     fn label_events(&mut self, input: &SceneInput, occupied: &Occupied, free: &mut Obstacles) {
         let SceneInput { axes, cluster, content, highlight, lang, .. } = *input;
         let has_room = !cluster.has_terms() || !axes.down && axes.lane_gap() >= GAP_NOTES;
+
         for wording in dots::wordings(&content.window, highlight, lang) {
             let mark = &content.window.marks[wording.mark];
             let Some(dot) = self.shapes.dots.get_mut(wording.mark) else { continue };

@@ -36,15 +36,18 @@ pub(super) async fn probe(run: &ToldRun) -> Option<Probe> {
     if run.scenario.faults.is_empty() || activity.last_input > at {
         return None;
     }
+
     let last = last_request(&**run.player.borrow()).filter(|(node, _)| nodes.contains(node));
     nodes.sort_by_key(|node| last.is_none_or(|(asked, _)| asked != *node));
     let word = last.map(|(_, word)| word).or_else(|| offer(&run.cluster.requests, &[]))?;
+
     let until = at + activity.timeout_us.saturating_mul(TIMEOUTS).max(WAIT_US_MIN);
     let asking = |node| {
         let mut scenario = Scenario { until, ..Scenario::clone(&run.scenario) };
         scenario.requests.push(TimedRequest { at, node, word });
         scenario
     };
+
     let mut reruns = Reruns::default();
     let is_served = |player: &dyn Player| ends_in_success(player, at);
     let mut failed = None;
@@ -62,6 +65,7 @@ pub(super) async fn probe(run: &ToldRun) -> Option<Probe> {
         let is_answered = tried.is_some_and(|request| request.answered().is_some());
         failed.get_or_insert(FailedProbe { node, word, is_answered });
     }
+
     let faultless = Scenario { faults: Vec::new(), ..asking(*nodes.first()?) };
     let is_to_blame = is_served(&*reruns.run_until(&faultless, &is_served).await?);
     if is_to_blame { failed.map(Probe::Failed) } else { None }

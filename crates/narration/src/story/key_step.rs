@@ -21,6 +21,7 @@ pub(super) async fn key_step(run: &ToldRun, highlights: &Highlights) -> Option<K
     if noticed_violation(&**run.player.borrow(), Lang::En).is_some() {
         return None;
     }
+
     let (mut reruns, mut tested) = (Reruns::default(), Vec::new());
     let (mut major, mut minor) = (None, None);
     for highlight in highlights.all().iter().rev() {
@@ -47,6 +48,7 @@ pub(super) async fn key_step(run: &ToldRun, highlights: &Highlights) -> Option<K
             return Some(KeyStep { highlight: highlight.clone(), prevents: None });
         }
     }
+
     Some(KeyStep { highlight: major.or(minor)?.clone(), prevents: None })
 }
 

@@ -66,6 +66,7 @@ impl Subject {
         let original = original(&run.script, opened);
         let mut switched = Vec::new();
         let mut is_here_changed = false;
+
         if let Some(authored) = original.as_ref().and_then(|whole| comparison::side(whole, side)) {
             let specs = run.cluster.params.iter().map(|param| param.spec);
             let rules = specs.filter(|spec| {
@@ -77,6 +78,7 @@ impl Subject {
                 .rules_off(&authored.params)
                 .any(|rule| switched.contains(&rule.spec.key));
         }
+
         Subject {
             highlights: Highlights::new(
                 original.as_ref().map(|whole| authored_faults(&run, whole)),

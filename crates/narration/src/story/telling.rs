@@ -89,6 +89,7 @@ async fn tell(subject: &Subject, explain: Option<Explain>) -> Told {
     if let Some(explain) = explain {
         (explain.highlights)(subject, &mut highlights).await;
     }
+
     let is_long = player().event_count() > TOLD_EVENTS_MAX;
     let is_skipped = is_long && subject.earlier.is_none();
     let mut narration = if is_skipped {
@@ -97,6 +98,7 @@ async fn tell(subject: &Subject, explain: Option<Explain>) -> Told {
         narration(subject, &highlights, explain).await
     };
     pause().await;
+
     let repeated = time_of_repetition(&**player());
     // That nothing gets done any more is told by the end of the story.
     let properties = &subject.run.cluster.properties;
@@ -104,18 +106,21 @@ async fn tell(subject: &Subject, explain: Option<Explain>) -> Told {
         repeated.is_none() || properties[violation.property].property.kind == PropertyKind::Safety
     };
     narration.violation = narration.violation.filter(is_told);
+
     let mut endings = Vec::new();
     for side in &subject.all_sides {
         pause().await;
         endings.extend(Ending::of(&**side.borrow()));
     }
     pause().await;
+
     let has_other_sides = |it: &ValidScenario| it.compared_with.len() + 1 != endings.len();
     let is_changed = narration.difference.is_some()
         || subject.original.as_ref().is_some_and(|it| is_long || has_other_sides(it));
     if !is_changed && !is_annotated(&subject.run.scenario.story) {
         wait_for_all_sides(&mut narration, subject);
     }
+
     let (mut explanation, mut answer, mut last) = (None, None, None);
     let own_ending = endings.get(subject.side);
     let is_over = own_ending.is_some_and(|ending| !subject.is_endless || ending.is_decided());
@@ -133,11 +138,14 @@ async fn tell(subject: &Subject, explain: Option<Explain>) -> Told {
             last = Some(answer.as_ref().map_or_else(outcome, |it| it.note.clone()));
         }
     }
+
     let ends_at = last.as_ref().map(|note| note.moment.time);
     narration.notes.extend(last);
     pause().await;
+
     let mut schedule = Schedule::new(&**player(), &stops(&narration), ends_at.or(repeated));
     schedule.repeats &= ends_at.is_none();
+
     Told {
         narration,
         highlights,
@@ -218,23 +226,27 @@ async fn narration(
 ) -> Narration {
     let Subject { run, side, lesson, is_here_changed, earlier, .. } = subject;
     let is_violated = !run.player.borrow().violations(Lang::En).is_empty();
+
     let known = earlier.as_ref().and_then(|told| told.difference);
     // A sandbox is told again whenever it grows, mostly with nothing left to compare.
     let is_needed = known.is_none() || is_violated || run.scenario.story.directs();
     let original = if is_needed { subject.original.as_ref() } else { None };
     let original = original.map(|original| same_length(original, &run.script));
     let original = played(original.as_ref(), *side).await;
+
     // A run that grows keeps its violation, with its causes.
     let is_safety = |violation: &ViolationStory| {
         run.cluster.properties[violation.property].property.kind == PropertyKind::Safety
     };
     let explained = earlier.as_ref().and_then(|told| told.violation.clone()).filter(is_safety);
+
     let original = original.as_deref();
     let mut difference = known.or_else(|| first_difference(&**run.player.borrow(), original?));
     if is_added_to_gallery_story(subject) {
         difference = Some(0);
     }
     pause().await;
+
     // If the author's run is too long to be compared with, nobody knows which notes are true.
     let is_unknown = subject.original.is_some() && original.is_none();
     let story = if is_unknown { &Story::default() } else { &run.scenario.story };
@@ -243,6 +255,7 @@ async fn narration(
     let property = lesson.property.or_else(|| subject_of(story, &run.cluster));
     let broken = first_needing_broken_rule(&run.script);
     let mut told = tell_run(&**run.player.borrow(), highlights, story, property, compared, broken);
+
     if explained.is_some() {
         told.violation = explained;
     } else if let (Some(explain), Some(violation)) = (explain, &mut told.violation) {

@@ -52,10 +52,12 @@ const EVENTS_PER_STEP: u32 = 256;
 pub fn name(model: &mut Model, payload: &str, deferred: Deferred<DynProtocol>) -> Option<Outcome> {
     let is_full_page = model.layer() == Layer::Full && !model.options.embed;
     let address = payload.strip_prefix('#').unwrap_or(payload);
+
     search::update::leave(model);
     if let Some(section) = gallery::section_of(address) {
         return Some(Ok(show_gallery(model, section)));
     }
+
     let (place, name) = match address {
         "" if is_full_page => (Place::Start, demo::RUN),
         "" => (Place::Run, FIRST),
@@ -65,12 +67,15 @@ pub fn name(model: &mut Model, payload: &str, deferred: Deferred<DynProtocol>) -
     if let Some(file) = chunk_needed_by(name) {
         return Some(Err(file));
     }
+
     let is_plain =
         |named: &ValidScenario| named.compared_with.is_empty() && !name.ends_with(".sandbox");
     let scenario = catalog::built_in(name).filter(is_plain)?;
     let side = catalog::open_deferring(&scenario, deferred).ok()?;
+
     choose_pace(model, scenario.story.has_notes());
     let cmds = show_fresh(model, &scenario, vec![side], None);
+
     if place == Place::Start {
         demo::start(model);
     } else if address == MODEL_CHECK {
@@ -186,20 +191,24 @@ pub fn reset_session(model: &mut Model, made: Option<Provenance>) -> Vec<Cmd> {
     model.place = Place::Run;
     model.notices.problem = None;
     model.notices.banner = None;
+
     model.edits = EditHistory::default();
     model.editor.draft = None;
     model.editor.shows_protocol = false;
     model.editor.document = model.generation;
     model.text = Default::default();
     model.leave_draft();
+
     model.selection.current = Selection::Nothing;
     model.selection.tool = Tool::Select;
     model.selection.logs = Default::default();
+
     model.playback.playing = false;
     model.playback.length = RunLength::default();
     model.grid = Default::default();
     model.ring.viewer = None;
     model.ring.key = None;
+
     let timeline_view = match model.panels.timeline_view {
         TimelineView::Diagram => TimelineView::Diagram,
         _ if model.options.view != View::Table => TimelineView::Diagram,
@@ -210,6 +219,7 @@ pub fn reset_session(model: &mut Model, made: Option<Provenance>) -> Vec<Cmd> {
     let tab = if model.has_test() { Tab::Events } else { Tab::State };
     model.panels = PanelState { tab, timeline_view, ..PanelState::default() };
     model.side = 0;
+
     let opened = model.run().and_then(|run| run.whole.clone());
     if opened.is_none() {
         // An imported trace has no story.
@@ -225,14 +235,17 @@ pub fn reset_session(model: &mut Model, made: Option<Provenance>) -> Vec<Cmd> {
         let verdict = found.and_then(|story| story.notes.last());
         model.options.start = model.options.start.or(verdict.map(|note| Start::At(note.at)));
     }
+
     model.story.reset(opened);
     model.playback.is_held = model.reduced_motion() || model.editor.shows_write;
     model.provenance = made;
     model.playback.watched_until = Time::ZERO;
+
     let rests = model.layer() != Layer::Full && model.options.start.is_none();
     model.figure.rest = if rests { Rest::Awaited } else { Rest::Left };
     model.figure.is_touched = model.options.autoplay;
     model.playback.is_unattended = model.options.autoplay;
+
     playback::update::go_to_start(model);
     if std::mem::take(&mut model.options.autoplay) {
         playback::update::update(model, PlaybackMsg::Played);

@@ -91,17 +91,21 @@ fn graph(context: &RenderContext, picture: &Rc<Picture>, told: Option<Vec<u32>>)
         Selection::Message(message) if context.has_focus() => (None, Some(message)),
         Selection::Nothing | Selection::Event(_) | Selection::Message(_) => (None, None),
     };
+
     let player = run.player.borrow();
     let mut view = ClusterView::new(&**player, picture, run.playhead);
     hide_in_view(&mut view, model.hidden());
+
     let asked = if context.has_focus() { model.story.asked_event(run.playhead) } else { None };
     let asked = asked.and_then(|event| player.outline(event)?.node);
+
     let is_cutting = model.selection.tool == Tool::Cut && (ui.editable || model.has_test());
     let (arrangement, size) = if model.place == Place::Start {
         (Arrangement::Facing, demo::picture_size(model))
     } else {
         (ring::views::arrangement(context).unwrap_or_default(), cluster::SIZE)
     };
+
     let props = ClusterProps {
         surface: ui.surface.clone(),
         lang: ui.lang,
@@ -135,6 +139,7 @@ fn graph(context: &RenderContext, picture: &Rc<Picture>, told: Option<Vec<u32>>)
         on_cut_link: callbacks.on_cut_link.clone(),
         on_ground: callbacks.on_ground.clone(),
     };
+
     html! {
         <div class="canvas of-nodes" data-scroll="y">
             { ui.draw_queue.draw(cluster::cluster(props)) }
@@ -187,10 +192,12 @@ fn in_proportion(context: &RenderContext, held: Option<HeldLayer>) -> Html {
         Selection::Message(message) if context.has_focus() => (None, Some(message)),
         _ => (None, None),
     };
+
     // As in the picture, messages light up where play waits.
     let is_at_note = model.story.pictures.is_some() && context.has_focus();
     let flight_us = model.playback.pace.flight_us.max(1);
     let reached = derived.violations.iter().filter(|found| found.at <= run.playhead.time);
+
     let props = yew::props!(SpacetimeProps {
         surface: ui.surface.clone(),
         draw_queue: ui.draw_queue.clone(),

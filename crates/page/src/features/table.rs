@@ -63,19 +63,23 @@ pub fn draw(lang: Lang, table: &Table, button: Html, curves: Option<Html>) -> Ht
             html! { <th>{ text }</th> }
         }
     };
+
     let rows = table.rows.iter().take(ROWS_MAX).map(|(heading, cells)| {
         let cells = cells.iter().map(|one| cell(lang, one, None));
         html! { <tr>{ head(heading.get(lang)) }{ for cells }</tr> }
     });
+
     let widest = table.phases.iter().map(|(_, cells)| cells.len()).max().unwrap_or(1);
     let phases = table.phases.iter().map(|(name, cells)| {
         let span = (cells.len() < widest).then(|| (widest / cells.len().max(1)).to_string());
         let cells = cells.iter().map(|one| cell(lang, one, span.clone()));
         html! { <tr><th>{ name.get(lang) }</th>{ for cells }</tr> }
     });
+
     let has_numbers =
         curves.is_none() || table.rows.is_empty() || table.plotted().count() < table.rows.len();
     let columns = table.columns.iter().map(|name| head(name.get(lang)));
+
     html! {
         <section class="mechanism" tabindex="0" aria-label={table.title.get(lang).to_string()}>
             <h2>{ table.title.get(lang) }{ button }</h2>

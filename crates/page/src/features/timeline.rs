@@ -19,9 +19,11 @@ pub fn rows(context: &RenderContext, shared: &SharedTimeline) -> Html {
     let RenderContext { ui, model, run, derived, callbacks, .. } = *context;
     let is_page = model.layer() == Layer::Full;
     let opens_faults = is_page && model.has_tools() && !run.scenario.faults.is_empty();
+
     let now = shared.timeline.borrow().rows.latest_change(run.playhead);
     let hides_future = model.hides_future();
     let end = shared.timeline.borrow().rows.latest_change(run.moment(run.simulated));
+
     ui.draw_queue.draw(live::timeline(TimelineProps {
         surface: ui.surface.clone(),
         lang: ui.lang,

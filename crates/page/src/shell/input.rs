@@ -101,9 +101,11 @@ pub fn file(model: &mut Model, name: &str, bytes: &[u8]) -> Outcome {
     if binary_kind(bytes).is_some() || model.is_testing() && code::address::is_executable(bytes) {
         return Ok((loaded(&CODE)?.open_file)(model, name, bytes));
     }
+
     let named = [(name, decoded(bytes)?)];
     let open_history =
         |model: &mut Model| -> Outcome { Ok((loaded(&LANES)?.open_history)(model, &named)) };
+
     let cmds = match classify_decoded(name, &named[0].1) {
         InputKind::Steps(text) if model.layer() != Layer::Full => {
             (loaded(&TEXT)?.load)(model, &text)?
@@ -141,6 +143,7 @@ pub fn file(model: &mut Model, name: &str, bytes: &[u8]) -> Outcome {
             fail(model, problems::sentence(&invalid.refusal(name)), None, "")
         }
     };
+
     warn_of_replacements(model, &named);
     Ok(cmds)
 }

@@ -29,12 +29,14 @@ pub fn session_history(lanes: &Lanes, events_max: u32, end: Time) -> Vec<ClientE
     let keys: BTreeSet<u8> = operations.clone().map(|operation| operation.access.key).collect();
     let empty_value = empty_register_value(operations.clone(), events_max);
     let registers = Registers { lanes, has_keys: keys.len() > 1, empty_value };
+
     let operations = operations.map(|operation| registers.operation(operation));
     let transactions =
         lanes.transactions.iter().filter(|transaction| transaction.asked.event < events_max);
     let transactions =
         transactions.map(|client_transaction| transaction(lanes, client_transaction));
     let list: Vec<HistoryOperation> = operations.chain(transactions).collect();
+
     let processes = Processes::new(&list);
     let mut events = Vec::new();
     for operation in list {
@@ -62,6 +64,7 @@ pub fn session_history(lanes: &Lanes, events_max: u32, end: Time) -> Vec<ClientE
         events.push(((operation.asked.event, 1), invoke));
         events.push(((at.event, if is_at_once { 2 } else { 0 }), event(kind, completion, at.time)));
     }
+
     events.sort_by_key(|(order, _)| *order);
     let first = registers.initial_writes(&keys, processes.count());
     first.into_iter().chain(events.into_iter().map(|(_, event)| event)).collect()

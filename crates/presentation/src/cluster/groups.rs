@@ -68,6 +68,7 @@ pub fn groups_of(
     let links = Links::new(running.len(), &byzantine.blocked(cuts));
     let votes_in =
         |quorum: &Quorum, node: NodeId| quorum.voters.contains(&byzantine.original(node));
+
     let is_server = |node: &NodeId| roles.get(node.index()).is_none_or(|r| !r.style.is_client());
     let is_voter = |node: &NodeId| match quorums {
         [] => is_server(node),
@@ -79,6 +80,7 @@ pub fn groups_of(
         nodes.len() - byzantine.twins.iter().filter(is_double).count()
     };
     let voters = count_voters(&links.nodes().filter(is_voter).collect::<Vec<_>>());
+
     let group = |nodes: Vec<NodeId>| {
         let running: Vec<NodeId> =
             nodes.iter().copied().filter(is_voter).filter(is_running).collect();
@@ -95,6 +97,7 @@ pub fn groups_of(
             nodes,
         }
     };
+
     let mut groups: Vec<Group> = links.components().into_iter().map(group).collect();
     groups.sort_by_key(|group| {
         group.nodes.iter().copied().find(is_server).map_or(usize::MAX, NodeId::index)

@@ -39,6 +39,7 @@ fn event(player: &dyn Player, index: u32) -> Option<EventView> {
 pub fn write(player: &dyn Player, part: Range<u32>, prose: &Prose) -> String {
     let cluster = player.cluster();
     let participants: Vec<String> = cluster.nodes.iter().map(participant).collect();
+
     let mut text = heading(prose.title);
     for (node, participant) in named_cluster(player).nodes.iter().zip(&participants) {
         let _ = if node.name == *participant {
@@ -51,16 +52,19 @@ pub fn write(player: &dyn Player, part: Range<u32>, prose: &Prose) -> String {
         [first, .., last] => format!("{first},{last}"),
         few => few.concat(),
     };
+
     let events: Vec<ExportedEvent> = events_with(player, part.clone(), event).collect();
     let arrows: Vec<Option<Arrow>> = events.iter().map(|it| Arrow::of(player, &it.view)).collect();
     let notes = notes(player, &events, &arrows);
     let violates = |event: &ExportedEvent| !event.violations.is_empty();
     let has_notes: Vec<bool> =
         events.iter().zip(&notes).map(|(event, note)| note.is_some() || violates(event)).collect();
+
     let end = events.last().map_or(0, |event| event.view.index + 1);
     let ending = ending(player, end).unwrap_or_default();
     let mut loop_start =
         ending.lasso.as_ref().filter(|lasso| !lasso.is_stuttering).map(|lasso| lasso.event);
+
     let lines = arrows::in_order(player, &events, &has_notes);
     let mut written = place_notes(prose, &part, &events, &lines).into_iter().peekable();
     for (index, line) in lines.into_iter().enumerate() {
@@ -88,6 +92,7 @@ pub fn write(player: &dyn Player, part: Range<u32>, prose: &Prose) -> String {
             text += &red_note(&all, &with_names(&violation_line(cluster, violation), player));
         }
     }
+
     text.extend(written.map(|(_, note)| note_over(&all, note)));
     if let Some(lasso) = &ending.lasso {
         text += &note_over(&all, &lasso.text.en);

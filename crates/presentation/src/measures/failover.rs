@@ -51,10 +51,12 @@ impl Failover {
             EventKind::Cut { .. } => is_cut_off(protocol, world, leader),
             _ => false,
         };
+
         let current = self.leaders.iter().copied().max_by_key(|(_, term)| *term);
         let elected = node.zip(term).filter(|leader| !self.leaders.contains(leader));
         self.leaders.retain(|(id, led)| Some(*id) != node || Some(*led) == term);
         self.leaders.extend(elected);
+
         // Ballots of one round differ by their node, and some protocols have no terms.
         let replaces = |old: (NodeId, u32)| elected.is_some_and(|new| new != old && new.1 >= old.1);
         self.stage = match (self.stage, current) {

@@ -225,13 +225,16 @@ impl<P: ProtocolView> Measurement<P> {
     pub fn finish(mut self) -> Row {
         while self.advance(u32::MAX) {}
         self.watchers.requests.finish();
+
         let baseline =
             self.baseline.take().and_then(|baseline| baseline.finish().get(Measure::Recovery));
         let verdicts = self.verdicts();
+
         let error = self.run.setup().protocol.measure_view().error_property();
         let has_error = error.is_some_and(|error| verdicts.violated.contains(&error));
         let cutoff = self.has_hit_limit().then_some(Cutoff::Limit);
         let cutoff = cutoff.or(has_error.then_some(Cutoff::ScriptError));
+
         let is_decided = verdicts.has_checked && !verdicts.is_undecided && cutoff.is_none();
         let value = |measure: Measure| match measure {
             Measure::Broken if verdicts.violated.is_empty() => is_decided.then_some(0),
@@ -240,6 +243,7 @@ impl<P: ProtocolView> Measurement<P> {
             Measure::Baseline => baseline,
             _ => self.value(measure),
         };
+
         let ids = |list: &[Property]| {
             Vec::from_iter(list.iter().map(|property| property.name.to_string()))
         };
@@ -247,6 +251,7 @@ impl<P: ProtocolView> Measurement<P> {
             self.wanted.iter().filter(|measure| cutoff.is_none() && !self.applies(**measure));
         let skipped = skipped.map(|measure| format!("{NOT_APPLICABLE}{}", measure.key()));
         let guess = self.watchers.requests.has_guessed.then(|| GUESSED_REQUESTS.to_string());
+
         Row {
             values: self.wanted.iter().map(|measure| (*measure, value(*measure))).collect(),
             violated: ids(&verdicts.violated),
@@ -286,6 +291,7 @@ impl<P: ProtocolView> Measurement<P> {
         let protocol = &self.run.setup().protocol;
         let until = self.run.setup().until;
         let answered = requests.answered() as u64;
+
         match measure {
             Measure::Leader => leader.first.map(Time::us),
             Measure::Leaderless => Some(until.since(leader.first?) - leader.available_us(until)),
@@ -349,6 +355,7 @@ impl<P: ProtocolView> Measurement<P> {
     fn verdicts(&self) -> Verdicts {
         let protocol = &self.run.setup().protocol;
         let trace = self.run.trace();
+
         let found = || trace.observations.iter().map(|(_, found)| found);
         let evidence = evidence_of(&self.run, self.run.event_count());
         let so_far = SoFar {
@@ -358,8 +365,10 @@ impl<P: ProtocolView> Measurement<P> {
             has_leader: self.watchers.has_crown,
             has_response: self.watchers.has_response,
         };
+
         let is_whole = self.run.is_finished() && !self.has_hit_limit();
         let error = protocol.measure_view().error_property();
+
         let mut verdicts = Verdicts::default();
         for property in protocol.cluster().properties.iter().map(|text| text.property) {
             let (is_violated, is_checked) = match property.kind {

@@ -43,6 +43,7 @@ fn count_for_one_key(operations: &[&ClientOperation]) -> u64 {
             completed.extend(ended.map(|ended| (ended, begun)));
         }
     }
+
     completed.sort_unstable();
     // From here on, each entry has the latest invocation of any write completed by then.
     let mut latest = 0;
@@ -50,6 +51,7 @@ fn count_for_one_key(operations: &[&ClientOperation]) -> u64 {
         latest = latest.max(*begun);
         *begun = latest;
     }
+
     let is_stale = |read: &ClientOperation| {
         let (Action::Read(value), Some(answered)) = (read.access.action, read.answered()) else {
             return false;

@@ -38,14 +38,17 @@ impl Subject {
         let sim = Simulation::new(setup);
         let world = sim.world();
         let requests = measured_requests(setup, world);
+
         let is_script = protocol.script().is_some();
         let has_sessions = protocol.client_view().clients() == Clients::Nodes;
         let last_fault = last_fault(setup);
         let mut faults = setup.faults.iter().filter(|fault| fault.at <= setup.until);
+
         // Most goals are idle until somebody asks for something.
         let has_goal = protocol.measure_view().has_goal()
             && (!has_sessions && !setup.requests.is_empty()
                 || first_goal(protocol, world) != Goal::Idle);
+
         Subject {
             declared: protocol.measure_view().measures(),
             has_requests: !requests.is_empty(),
@@ -85,6 +88,7 @@ impl Subject {
     pub fn why_not(&self, measure: Measure) -> Option<StaticText> {
         let is_declared = self.declared.contains(&measure);
         let declared = unless(is_declared, "this protocol does not have it", "该协议没有这项指标");
+
         match measure {
             Measure::Leader | Measure::Leaderless => {
                 unless(is_declared, "this protocol elects no leader", "该协议不选举领导者")

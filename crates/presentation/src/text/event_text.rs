@@ -50,6 +50,7 @@ fn summary_of_kind<P: Protocol>(
 ) -> String {
     let name = |node: &NodeId| run.setup().name(*node);
     let message = |id: &MessageId| message(run, *id, words);
+
     match &event.kind {
         EventKind::Started { .. } => text!(lang, "start", "启动"),
         EventKind::Asked { request, .. } => text!(lang, "asked {request}", "请求 {request}"),
@@ -157,6 +158,7 @@ pub(crate) fn details_with<P: Protocol>(
     let protocol = &run.setup().protocol;
     let me = setup.original(event.kind.node().unwrap_or(NodeId(0)));
     let mut originals = event.sent.iter().filter(|sent| !sent.is_copy);
+
     let mut lines: Vec<String> = Vec::new();
     for effect in &event.effects {
         lines.push(match effect {
@@ -186,6 +188,7 @@ pub(crate) fn details_with<P: Protocol>(
             Effect::Note(text) => format!("* {}", note(text)),
         });
     }
+
     for sent in event.sent.iter().filter(|sent| sent.is_copy) {
         let sent = send(setup, sent, words);
         lines.push(if event.is_retransmission() {

@@ -50,6 +50,7 @@ impl FinalState {
         let picture = player.picture(at);
         let roles = player.roles(at);
         let goal = open_goal(player, at, Lang::En);
+
         let lanes = player.clients().lanes().whole(player.clients().kind());
         let operations = lanes.operations.iter().filter(|it| it.end == OperationEnd::Open);
         let transactions = lanes.transactions.iter().filter(|it| it.end == OperationEnd::Open);
@@ -58,15 +59,18 @@ impl FinalState {
             .map(|transaction| transaction.node)
             .filter(|node| goal.is_some() && picture.nodes[node.index()].status != Status::Crashed);
         let coordinators = coordinators.collect();
+
         let blocked = goal.iter().flat_map(|goal| &goal.blocked).map(|view| view.block.clone());
         let is_awake = |block: &Block| picture.nodes[block.node.index()].status.is_running();
         let blocked: Vec<Block> = blocked.filter(is_awake).collect();
+
         // A commit protocol's goal also waits for nodes that are down, which holds nobody up.
         let is_moot = |verdict: &Verdict| {
             player.clients().kind() == Clients::Transactors
                 && *verdict == Verdict::Impossible
                 && blocked.is_empty()
         };
+
         FinalState {
             groups: player.groups(&picture, at),
             open_goal: goal.map(|goal| goal.verdict).filter(|verdict| !is_moot(verdict)),

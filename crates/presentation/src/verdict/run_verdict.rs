@@ -78,6 +78,7 @@ impl RunVerdict {
         let violations = player.violations(Lang::En);
         let end = Moment { applied: player.event_count(), time: player.progress().simulated };
         let views = player.properties(end, Lang::En);
+
         for (view, check) in views.iter().zip(player.checks(&views, end)) {
             let property = properties[view.index];
             // A script without a goal has a nameless one.
@@ -101,6 +102,7 @@ impl RunVerdict {
             };
             self.unchecked.push(NotChecked { property, gap, why });
         }
+
         self.violated.extend(violations.into_iter().map(|it| (properties[it.property], it)));
     }
 

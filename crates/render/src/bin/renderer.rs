@@ -133,6 +133,7 @@ fn answer(Request { input, name, script, pictures }: Request) -> Result<Response
         if name.is_none() { DisplayOptions::of_link(&input) } else { DisplayOptions::default() };
     let pictures = pictures.iter().map(|given| read_options(given, &display));
     let pictures = pictures.collect::<Result<Vec<Options>, String>>()?;
+
     let mut response = Response::default();
     let whole = name.as_deref().unwrap_or_default();
     let (file, keys) = whole.split_once('?').unwrap_or((whole, ""));
@@ -148,12 +149,14 @@ fn answer(Request { input, name, script, pictures }: Request) -> Result<Response
         _ if name.is_none() && without_query(&input) != input => open_link(without_query(&input))?,
         _ => open_file(whole, input.as_bytes())?,
     };
+
     if let Opened::Experiment(experiment) = &opened {
         response.link = experiment.link().to_string();
         if pictures.is_empty() {
             return Ok(response);
         }
     }
+
     let Some(subject) = subject(opened, &mut response)? else { return Ok(response) };
     // A reader who opens the figure gets the author's text, unless keys have changed its run.
     if let InputKind::Steps(text) = kind
@@ -162,6 +165,7 @@ fn answer(Request { input, name, script, pictures }: Request) -> Result<Response
     {
         response.link = link_with_text(&response.link, &text);
     }
+
     for options in &pictures {
         let picture = subject.draw(options)?;
         let (width, height) = picture.size();

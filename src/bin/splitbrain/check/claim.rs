@@ -43,6 +43,7 @@ impl Claim {
         let (first, rest) = split_word(line);
         let explores = first == "explore";
         let (input, mut rest) = if explores { split_word(rest) } else { (first, rest) };
+
         let after_input = rest;
         if rest.starts_with("--") {
             while !matches!(split_word(rest).0, "holds" | "breaks" | "") && !is_threshold(rest) {
@@ -51,12 +52,14 @@ impl Claim {
         }
         let words = shlex::split(&after_input[..after_input.len() - rest.len()]);
         let words = words.ok_or_else(|| invalid("a quotation mark is not closed"))?;
+
         let warnings = repeats::among(Options::command(), words.iter().map(Into::into));
         let options = Options::try_parse_from(words).map_err(|error| {
             let message = error.to_string();
             let first = message.lines().next().unwrap_or_default().trim_start_matches("error: ");
             invalid(format!("{first} (a line takes --set, --budget and --safety)"))
         })?;
+
         let is_plain = matches!(split_word(rest).0, "holds" | "breaks");
         let (expected, thresholds) = if is_threshold(rest) || is_experiment(input) && !is_plain {
             let thresholds = rest.split(" and ").map(Threshold::parse);
@@ -64,6 +67,7 @@ impl Claim {
         } else {
             (expectation(rest)?, Vec::new())
         };
+
         if explores && matches!(expected, Expectation::Breaks { by: Some(_), .. }) {
             return Err(invalid("\"by\" applies to one run, and not after \"explore\""));
         }

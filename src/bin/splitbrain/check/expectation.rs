@@ -32,6 +32,7 @@ pub(super) fn check(
 ) -> Checked {
     let verdict = RunVerdict::of(sides);
     let unchecked = |gap| Vec::from_iter(verdict.with_gap(gap).map(|it| it.text().en));
+
     let Some(mismatch) = verdict.mismatch(expected) else {
         if let Some(text) = verdict.nothing_checked() {
             if evidence == Evidence::Required {
@@ -46,6 +47,7 @@ pub(super) fn check(
             ..Checked::default()
         };
     };
+
     let text = match (expected, mismatch) {
         (Expectation::Holds, Mismatch::NotChecked(first)) if first.gap == Gap::Byzantine => {
             String::from("nothing is checked, because a node is Byzantine")

@@ -44,12 +44,14 @@ fn in_setting(table: &Table, setting: usize, text: &str) -> String {
 pub fn meets(experiment: &ValidExperiment, thresholds: &[Threshold]) -> Result<Judged, CliError> {
     let measures: Vec<Measure> = thresholds.iter().map(|threshold| threshold.measure).collect();
     measures.iter().try_for_each(|measure| experiment.check_measure(*measure)).map_err(invalid)?;
+
     let table = table(experiment, &measures)?;
     let mut findings = Vec::new();
     for setting in 0..table.settings().len() {
         let check = |it: &Threshold| (setting, it.check(table.first_seed(), table.rows(setting)));
         findings.extend(thresholds.iter().map(check));
     }
+
     let has = |verdict| findings.iter().any(|(_, checked)| checked.verdict == verdict);
     let (worst, verdict) = if has(goal::Verdict::Missed) {
         (goal::Verdict::Missed, Some(Verdict::Violated))
@@ -59,12 +61,14 @@ pub fn meets(experiment: &ValidExperiment, thresholds: &[Threshold]) -> Result<J
         (goal::Verdict::Met, Some(Verdict::Holds))
     };
     findings.retain(|(_, checked)| checked.verdict == worst);
+
     let texts = findings.iter().map(|(setting, it)| in_setting(&table, *setting, &it.text().en));
     let mut text = texts.take(FINDINGS_MAX).collect::<Vec<_>>().join(" ");
     if findings.len() > FINDINGS_MAX {
         text += &format!(" The same verdict applies to {} more.", findings.len() - FINDINGS_MAX);
     }
     text += &remarks(experiment, &table);
+
     if worst == goal::Verdict::Missed
         && let Some((setting, checked)) = findings.first()
         && let Some(estimate) = checked.estimate

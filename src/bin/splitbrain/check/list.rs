@@ -87,6 +87,7 @@ fn check_line(
     };
     claim.warnings.iter().cloned().for_each(&mut *warn);
     used.search |= claim.explores;
+
     let set = &claim.options.constants;
     if !claim.thresholds.is_empty() || is_experiment(&input) {
         if claim.explores || claim.expected != Expectation::Holds {
@@ -119,17 +120,20 @@ fn check_line(
             ..Checked::default()
         });
     }
+
     let (scenario, warnings) = read_scenario(&input, set, &args.constants)?;
     if let Some(late) = warnings.iter().find(|warning| warning.id == LATE_STEP) {
         return Err(invalid(&late.text.en));
     }
     warnings.into_iter().for_each(&mut *warn);
+
     let has_script = own_scripts::script_of(&scenario).is_some();
     used.script |= has_script;
     if claim.explores {
         unused_settings(&scenario).into_iter().for_each(&mut *warn);
         return explore(&scenario, &claim, args, warn);
     }
+
     let sides = simulate(&scenario, Snapshots::Many, &Progress::hidden())?;
     of_runs(&sides).into_iter().for_each(&mut *warn);
     // Of a script, a plain line may ask only that it runs.
@@ -152,6 +156,7 @@ fn explore(
             Some(model_check::find_property(scenario, property)?)
         }
     };
+
     let search = Search {
         allowed: budget,
         wanted,
@@ -160,6 +165,7 @@ fn explore(
         liveness: !claim.options.safety,
     };
     let findings = search.run(scenario)?;
+
     let not_selected = Verdict::NotChecked(Unchecked::NotSelected);
     let results = findings.results().filter(|(result, _)| result.verdict != not_selected);
     // “The script runs” is searched beside an invariant, but is not what a claim says breaks.
@@ -167,6 +173,7 @@ fn explore(
         .filter(|(result, _)| wanted.is_none() || result.index.is_none() || result.index == wanted);
     let violated = meant.clone().find(|(result, _)| result.verdict == Verdict::Violated);
     let open = meant.clone().find(|(result, _)| matches!(result.verdict, Verdict::NotChecked(_)));
+
     let states = meant.map(|(result, _)| result.states).max().unwrap_or_default();
     let clean = format!("no violation in {states} states");
     let plain = |verdict, text| Checked { verdict: Some(verdict), text, ..Checked::default() };
@@ -176,6 +183,7 @@ fn explore(
         let is_unknown = explanation.doubt.is_some();
         Checked { is_unknown, explanation: explanation.clone(), ..plain(result.verdict, text) }
     };
+
     let checked = match (wanted, violated, open) {
         (Some(_), Some((result, _)), _) => plain(Verdict::Holds, words::evidence(result, Lang::En)),
         (None, Some(found), _) | (_, None, Some(found)) => explained(found),
@@ -185,6 +193,7 @@ fn explore(
             plain(Verdict::Holds, clean)
         }
     };
+
     Ok(Checked {
         scope: Some(Scope::new(Searched::scenario(scenario, None)?, &findings)),
         ..checked

@@ -130,6 +130,7 @@ pub fn check(args: &CheckArgs, out: &mut impl Write) -> Result<Outcome, CliError
             "--json and --junit can't both use standard output; give --junit a file",
         ));
     }
+
     let mut suites = Vec::new();
     let mut used = Used::default();
     for argument in &args.files {
@@ -156,6 +157,7 @@ pub fn check(args: &CheckArgs, out: &mut impl Write) -> Result<Outcome, CliError
         out.flush()?;
         suites.push(suite);
     }
+
     match &args.junit {
         Some(_) if prints_junit => out.write_all(junit(&suites).as_bytes())?,
         Some(file) => protected::write(file, junit(&suites))?,
@@ -164,6 +166,7 @@ pub fn check(args: &CheckArgs, out: &mut impl Write) -> Result<Outcome, CliError
     if !args.json && !prints_junit {
         print_summary(&suites, out)?;
     }
+
     let fails = |suite: &Suite| {
         suite.checks.iter().any(|check| check.fails()) || args.strict && !suite.warnings.is_empty()
     };
@@ -181,6 +184,7 @@ fn check_runs(
     // The lines of a list have links too, each with a claim after it.
     let is_address = text.contains("://") && text.split_whitespace().count() == 1;
     let is_block = text.trim_start().starts_with(['`', '~']);
+
     let run = match classify(path, text.as_bytes()) {
         InputKind::Steps(text) => {
             used.script = true;
@@ -205,14 +209,17 @@ fn check_runs(
 fn print_suite(suite: &Suite, args: &CheckArgs, out: &mut impl Write) -> Result<(), CliError> {
     let annotates = args.github || std::env::var("GITHUB_ACTIONS").is_ok_and(|on| on == "true");
     let (file, mut printed) = (&suite.file, PrintedRuns::default());
+
     if let (Some(verdict), Some(scope)) = (&suite.verdict_line, &suite.scope) {
         writeln!(out, "{file}: {verdict}")?;
         scope.unstated.iter().try_for_each(|line| writeln!(out, "  {line}"))?;
     }
+
     for check in suite.checks.iter().filter(|check| !check.fails() && !check.text.is_empty()) {
         writeln!(out, "  {}: {}", check.name, check.text)?;
         check.details(&mut printed).iter().try_for_each(|line| writeln!(out, "    {line}"))?;
     }
+
     for warning in &suite.warnings {
         writeln!(out, "{}", warning_line(file, warning))?;
         if annotates {
@@ -224,6 +231,7 @@ fn print_suite(suite: &Suite, args: &CheckArgs, out: &mut impl Write) -> Result<
             )?;
         }
     }
+
     for check in suite.checks.iter().filter(|check| check.fails()) {
         writeln!(out, "{file}:{}: {}", check.line, check.name)?;
         let details = check.details(&mut printed);

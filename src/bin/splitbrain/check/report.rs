@@ -169,6 +169,7 @@ pub fn junit(suites: &[Suite]) -> String {
     let mut xml = String::from("<?xml version=\"1.0\" encoding=\"UTF-8\"?>\n");
     let all = counts(suites.iter().flat_map(|suite| &suite.checks));
     let _ = writeln!(xml, "<testsuites name=\"splitbrain check\" {all}>");
+
     for suite in suites {
         let file = escaped(&suite.file);
         let _ = writeln!(xml, "  <testsuite name=\"{file}\" {}>", counts(suite.checks.iter()));
@@ -196,6 +197,7 @@ pub fn junit(suites: &[Suite]) -> String {
         }
         xml.push_str("  </testsuite>\n");
     }
+
     xml + "</testsuites>\n"
 }
 

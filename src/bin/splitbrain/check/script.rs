@@ -48,7 +48,9 @@ pub fn check(argument: &str, file: &str, text: &str, args: &CheckArgs) -> Result
             Located { line: place.line, column: place.column, text: error.with_line(text) };
         Checked { error: Some(located), ..mistake(place.line as usize, error.en.clone()) }
     };
+
     suite.checks = own_scripts::errors(text).iter().map(located).collect();
+
     if suite.checks.is_empty() {
         let text = args.constants.in_script(text).map_err(|it| invalid(format!("{file}: {it}")))?;
         let scenario = match argument == file {
@@ -90,6 +92,7 @@ fn check_properties(
         Some(search) => search.run(&scenario)?,
         None => unsearched(model_check::open_results(&scenario)?),
     };
+
     // The script's own run can come across trouble that lies beyond the budget.
     let setup = catalog::setup_of(&scenario).map_err(invalid)?;
     let run = Run::with_few_snapshots(setup).finish();
@@ -98,6 +101,7 @@ fn check_properties(
             findings.report.doubts.push(doubt);
         }
     }
+
     let lines = own_scripts::property_lines(own_scripts::text(&scenario));
     let sides = simulate(&scenario, Snapshots::Many, &Progress::start("Simulating"))?;
     suite.warnings.extend(late_inputs(&sides));
@@ -128,6 +132,7 @@ fn check_properties(
             suite.checks.push(checked);
         }
     }
+
     if budget.is_some() {
         suite.scope = Some(Scope::new(Searched::scenario(&scenario, None)?, &findings));
         let selection = wanted.map(|_| "--property");
@@ -196,6 +201,7 @@ impl OwnRun<'_> {
     fn amend(&self, mut checked: Checked, lines: &PropertyLines) -> Result<Checked, CliError> {
         let OwnRun { player, view, .. } = *self;
         let broken = view.violation.as_ref();
+
         if view.index + 1 == player.cluster().properties.len() {
             // All goals are one property, which is named after those that the run has missed.
             let verdict = broken.map_or(&view.text, |broken| &broken.text);
@@ -206,6 +212,7 @@ impl OwnRun<'_> {
             checked.line = meant.first().map_or(1, |(_, line)| *line as usize);
             checked.name = Vec::from_iter(meant.iter().map(|(name, _)| name.as_str())).join("; ");
         }
+
         // A counterexample of the search is the shorter one.
         if let Some(broken) = broken
             && checked.explanation.counterexample.is_none()
@@ -238,6 +245,7 @@ impl OwnRun<'_> {
         let unfinished = Some(Verdict::NotChecked(Unchecked::Unfinished));
         let passes = !checked.fails();
         let is_decided = matches!(checked.verdict, Some(Verdict::Holds | Verdict::Violated));
+
         match self.check {
             Check::NotChecked(why)
                 if passes && [NEITHER_TRUE_NOR_FALSE, NODE_HALTED].contains(&why) =>

@@ -131,6 +131,7 @@ fn positive() -> RangedI64ValueParser<u32> {
 
 pub fn explore(args: &ExploreArgs, out: &mut impl Write) -> Result<Outcome, CliError> {
     let Some(target) = &args.target else { return models::list(out).map(|()| Outcome::Success) };
+
     let (mut target, mut settings) = (target.as_str(), Vec::new());
     let stand_in = listing::exploration(target).and_then(|exploration| exploration.stand_in);
     if let Some(stand_in) = stand_in
@@ -143,6 +144,7 @@ pub fn explore(args: &ExploreArgs, out: &mut impl Write) -> Result<Outcome, CliE
         (target, settings) = (stand_in.model, stand_in.settings.to_vec());
     }
     settings.extend(args.params.iter().map(String::as_str));
+
     // With a budget, a model's name means the protocol of the same name.
     let may_be_model = args.budget.is_none() && !args.code;
     let model = if may_be_model { reference_specs::find(target) } else { None };
@@ -164,6 +166,7 @@ pub fn explore(args: &ExploreArgs, out: &mut impl Write) -> Result<Outcome, CliE
             return Err(invalid(with_hint(&error, (!args.model).then_some(target))));
         }
     };
+
     Ok(if args.check { outcome } else { Outcome::Success })
 }
 

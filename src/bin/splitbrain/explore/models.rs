@@ -53,6 +53,7 @@ pub fn explore(
     if !args.constants.is_empty() {
         return Err(invalid("--set applies only to scripts; a model takes settings such as n=3"));
     }
+
     let mut params = Params::default();
     for setting in given {
         let (key, value) = setting.split_once('=').ok_or_else(|| {
@@ -65,8 +66,10 @@ pub fn explore(
             _ => invalid(error),
         })?;
     }
+
     let mut exploration = (model.explore)(&params, settings).map_err(invalid)?;
     let searched = Searched::model(model, &params);
+
     if !args.json {
         // Programs compare the whole output for a name that can only be that of a model.
         if args.names_protocol() || args.model || args.check {
@@ -76,6 +79,7 @@ pub fn explore(
         }
     }
     warnings::print(&args.unused_by_model());
+
     let took = search(&mut *exploration, &args.pace());
     report(&*exploration, took, &searched, args, out)
 }

@@ -43,9 +43,11 @@ pub fn explore(
     let (input, budget) =
         small.map_or((target, args.budget.as_deref()), |it| (it.link, Some(it.budget)));
     let from_ms = small.map_or(args.from, |small| small.from_ms);
+
     let input = with_settings(input, &args.params)?;
     let (scenario, mut caveats) = read_scenario(&input, &args.constants, &Constants::default())?;
     caveats.extend(unused_settings(&scenario));
+
     let reduces = !args.every_state;
     let settings = Settings { symmetry: reduces, relevant_only: reduces, ..args.settings() };
     let allowed = model_check::budget(budget, &scenario)?.unwrap_or_default();
@@ -55,15 +57,19 @@ pub fn explore(
     if args.safety || args.liveness {
         check.select_liveness(args.liveness);
     }
+
     let searched = Searched::scenario(&scenario, from_ms)?;
     let took = model_check::finish(&mut *check, &args.pace());
+
     // Other settings may have other sizes.
     let is_resized = args.params.iter().any(|setting| setting.starts_with("n="));
     let caveat = if is_resized { None } else { small.and_then(|small| small.caveat) };
     caveats.extend(caveat.map(|text| warning("small-scenario", text.into())));
+
     let mut findings = Findings::of(&*check, &scenario);
     findings.caveats.extend(caveats);
     let overall = Overall::of(&findings.report);
+
     if args.json {
         print_json(&searched, &findings, check.first_search().counts, out)?;
     } else {
@@ -126,11 +132,13 @@ fn print_check(
 ) -> Result<(), CliError> {
     let report = &findings.report;
     writeln!(out, "budget {:#}", report.bounds.budget)?;
+
     let is_violated = |at: usize| report.properties[at].verdict == Verdict::Violated;
     let first = check.runs().iter().find(|(position, _)| is_violated(*position));
     if let Some((_, scenario)) = first {
         print_links(scenario, out)?;
     }
+
     writeln!(out, "assuming {}", findings.assumptions())?;
     let search = check.first_search();
     let Reductions { interchangeable, relevant_only } = &search.reductions;
@@ -141,6 +149,7 @@ fn print_check(
     if *relevant_only {
         writeln!(out, "messages that can no longer affect their receiver are ignored")?;
     }
+
     let mut printed = PrintedRuns::default();
     for (position, (result, explanation)) in findings.results().enumerate() {
         print_result((result, explanation), findings, &mut printed, out)?;
@@ -151,6 +160,7 @@ fn print_check(
             writeln!(out, "      splitbrain run '{link}'")?;
         }
     }
+
     if report.random_runs > 0 && !report.is_violated() {
         writeln!(out, "nothing found in {} random runs with running clocks", report.random_runs)?;
     }
@@ -158,6 +168,7 @@ fn print_check(
         let line = warning.line.map(|line| format!("line {line}: ")).unwrap_or_default();
         writeln!(out, "warning: {line}{}", warning.text.en)?;
     }
+
     print_totals(search.status, search.counts, report.is_violated(), (check.states(), took), out)?;
     print_violations(check, report, out)
 }

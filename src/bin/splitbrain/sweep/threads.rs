@@ -78,6 +78,7 @@ pub fn finish(
     let (finished, results) = mpsc::channel();
     let batches = Mutex::new(batches);
     let next = || batches.lock().unwrap_or_else(PoisonError::into_inner).recv();
+
     let work = || {
         while let Ok(batch) = next() {
             // A panic is passed on, or the main thread would wait for this batch forever.
@@ -87,6 +88,7 @@ pub fn finish(
             let _ = finished.send((batch, rows));
         }
     };
+
     thread::scope(|scope| {
         // Dropping it ends the threads.
         let to_run = to_run;

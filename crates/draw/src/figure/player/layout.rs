@@ -63,6 +63,7 @@ impl Layout {
         let Size { width, height } = size;
         let mut layout = Layout::default();
         let mut room = Rect::new(0.0, 0.0, width, height);
+
         if !figure.title.is_empty() && height >= TITLED_HEIGHT_MIN {
             layout.title = Some(Rect::new(0.0, 0.0, width, TITLE_HEIGHT));
             room.top = TITLE_HEIGHT;
@@ -77,8 +78,10 @@ impl Layout {
                 room.bottom = bar.top;
             }
         }
+
         layout.chips = chips(&figure.rules_off, &room);
         room.top = layout.chips.last().map_or(room.top, |chip| chip.bottom);
+
         // The picture comes first where room is short.
         let spare = (height - TRANSPORT_HEIGHT - PICTURE_MIN.height).max(band::LOW);
         if height >= 260.0
@@ -88,6 +91,7 @@ impl Layout {
             room.bottom -= height;
             layout.band = Some(Rect::new(0.0, room.bottom, width, height));
         }
+
         match figure.sides.len() {
             _ if figure.has_rows => layout.rows = Some(room),
             1 => layout.add_stage(figure, room, card),

@@ -43,14 +43,17 @@ fn heights(width: f64, clients: usize) -> (f64, f64) {
 pub fn draw(figure: &PlayerFigure, first: Moment, room: &Rect) -> Option<Html> {
     let rows = figure.sides.iter().map(|side| Some((side, side.row.as_ref()?)));
     let rows: Vec<(&Side, &Row)> = rows.collect::<Option<_>>()?;
+
     let clients = rows.iter().map(|(_, row)| row.lanes.clients.len()).max()?;
     let has_lanes = room.width() >= NARROW;
     let (head, least) = heights(room.width(), clients);
+
     let names = rows.iter().flat_map(|(side, row)| {
         let nodes = row.lanes.clients.iter().chain(&row.lanes.servers);
         nodes.filter_map(|node| Some(side.player.cluster().nodes.get(node.index())?.name.as_str()))
     });
     let names: Vec<&str> = names.collect();
+
     let (drawing, placed) = fitted(room, &|size| {
         let height = ((size.height - head) / rows.len() as f64).max(least);
         let middle = size.width - NAMES_WIDTH - VERDICTS_WIDTH;
@@ -67,6 +70,7 @@ pub fn draw(figure: &PlayerFigure, first: Moment, room: &Rect) -> Option<Html> {
         let size = Size::new(size.width, head + height * rows.len() as f64);
         Some((html! { <>{ axis }{ for drawn }</> }, size))
     })?;
+
     let ground = area(room, classes!("bar"));
     Some(html! { <><g class="saved">{ ground }</g>{ placed.group(drawing) }</> })
 }
@@ -81,6 +85,7 @@ fn row(
 ) -> Html {
     let (cluster, judged, [name, more]) = (side.player.cluster(), &*row.judged, &side.row_names);
     let told = summary(&row.lanes, judged, cluster, at);
+
     let drawn = axes.map(|axes| {
         let SideRow { clients, servers, .. } = &*row.lanes;
         let has_servers = room.height() >= least_height(clients.len(), servers.len());
@@ -101,6 +106,7 @@ fn row(
         };
         between(room.top, lanes(&shown, axes))
     });
+
     let names_end = NAMES_WIDTH.min(room.width() / 2.0);
     let verdicts = if axes.is_some() { room.right - VERDICTS_WIDTH } else { names_end + 12.0 };
     let words = |left: f64, right: f64, class, heading: &str, more: &str| {
@@ -114,9 +120,11 @@ fn row(
             </>
         }
     };
+
     let [headline, sentence] = [&told.headline, &told.sentence].map(|text| text.get(figure.lang));
     let class = if told.is_bad { "bad" } else { "strong" };
     let edge = line(Point::new(room.left, room.top), Point::new(room.right, room.top));
+
     html! {
         <>
             { drawn }

@@ -101,6 +101,7 @@ pub(super) fn draw(
     if let Some(room) = &layout.rows {
         return (figure.drawings.rows?)(figure, at, room);
     }
+
     let mut shapes = Vec::new();
     let mut content = Html::default();
     match (&layout.card, card) {
@@ -113,12 +114,14 @@ pub(super) fn draw(
         }
         _ => {}
     }
+
     for (side, room) in layout.headings.iter().enumerate() {
         heading(figure, side, at, room, &mut shapes);
     }
     for (room, rule) in layout.chips.iter().zip(&figure.rules_off) {
         shapes.push(words_in("quiet middle", room, [12.0, 10.5], rule));
     }
+
     Some(html! {
         <>
             <g class="saved">{ for shapes }</g>

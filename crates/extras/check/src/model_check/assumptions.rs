@@ -53,9 +53,11 @@ impl Implied {
             orders_requests: requests.iter().any(differs),
             ..Implied::default()
         };
+
         let Some(script) = protocol.script().map(|script| script.restrictions()) else {
             return implied;
         };
+
         let types = |bits: u64| {
             let nodes = if bits == 0 { Vec::new() } else { protocol.cluster().nodes };
             let queuing = nodes.iter().filter(|node| bits >> node.id.0 & 1 == 1);
@@ -232,6 +234,7 @@ impl CheckReport {
             }
             _ => Some(localized!("every cut heals", "切断的链路都会恢复")),
         };
+
         let restarts = faults.restarts.saturating_add(faults.lost_disks);
         let after_crashes = match restarts {
             _ if self.crashes() == 0 => None,
@@ -242,10 +245,12 @@ impl CheckReport {
             )),
             _ => Some(localized!("crashed nodes restart", "崩溃的节点都会重启")),
         };
+
         let (mut unhealed, mut down) = (self.bounds.budget, self.bounds.budget);
         unhealed.bounds.heals = Some(0);
         down.faults.restarts = 0;
         down.faults.lost_disks = 0;
+
         let ending = |id, text, ends: bool, budget: Budget| {
             Assumption::new(id, text).lifted_if(judges_goal && ends, spell(&budget))
         };
@@ -298,6 +303,7 @@ impl CheckReport {
             );
             Assumption::new("request-queue", text).lifted_by(lift)
         });
+
         let sessions = (!clients.is_empty()).then(|| {
             let text = localized!(
                 "each {clients} runs one operation at a time",
@@ -306,6 +312,7 @@ impl CheckReport {
             let lift = localized!("ask different clients", "把请求交给不同的客户端");
             Assumption::new("sequential-clients", text).lifted_by(lift)
         });
+
         let order = self.implied.orders_requests.then(|| {
             let text = localized!(
                 "each node gets its requests in the given order",
@@ -314,6 +321,7 @@ impl CheckReport {
             let lift = localized!("ask in another order", "换一种请求顺序");
             Assumption::new("request-order", text).lifted_by(lift)
         });
+
         let guess = self.implied.has_guessed_request.then(|| {
             let text = localized!(
                 "an answer ends the oldest open request, which is a guess",
@@ -321,6 +329,7 @@ impl CheckReport {
             );
             Assumption::new("answer-order", text)
         });
+
         [queue, sessions, order, guess].into_iter().flatten()
     }
 

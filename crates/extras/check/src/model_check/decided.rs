@@ -35,6 +35,7 @@ pub(super) fn refuted_by<P: ProtocolView>(
     let Some(run) = &decided.run else { return Vec::new() };
     let violations = first_violations(run);
     let own_event = violations.iter().find(|(it, _)| it.name == decided.name).map(|it| it.1);
+
     let mut refuted = Vec::new();
     for (property, event) in violations.into_iter().filter(|(it, _)| it.name != decided.name) {
         let found = if own_event == Some(event) || decided.method == Method::RandomRuns {

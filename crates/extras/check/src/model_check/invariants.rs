@@ -220,10 +220,12 @@ impl<P: ProtocolView> Invariants<P> {
         let method = search.method();
         let counts = search.counts();
         self.note_reach(&model, &search);
+
         let is_at_limit =
             matches!(status, SearchStatus::StoppedAtStates | SearchStatus::StoppedAtMemory);
         let growth = if is_at_limit { search.growth() } else { None };
         let was_brief = self.states_max() < self.settings.states_max;
+
         let mut decided = Vec::new();
         let mut open = Vec::new();
         for (index, name) in model.properties.iter().copied().enumerate() {
@@ -270,6 +272,7 @@ impl<P: ProtocolView> Invariants<P> {
                 None => decided.push(clean),
             }
         }
+
         match method {
             Method::Zones if open.len() == self.found.len() => self.search = Some((model, search)),
             Method::Zones => self.timed[self.narrowings].extend(open),
@@ -293,8 +296,10 @@ impl<P: ProtocolView> Invariants<P> {
         if !replay::is_worth_replaying(self.found[index]) {
             return None;
         }
+
         let run = replay::violation(model, steps, index);
         let uses_clocks = depends_on_clocks(&self.setup, self.scope);
+
         // The scenario's own run shows a violation in the first state.
         let run = run.or_else(|| (steps.is_empty() && !uses_clocks).then(|| self.setup.clone()));
         let found = FoundRun { steps: model.describe_run(steps), ..FoundRun::default() };
@@ -308,6 +313,7 @@ impl<P: ProtocolView> Invariants<P> {
                 return None;
             }
         };
+
         Some(Decided {
             verdict,
             found: Some(found),

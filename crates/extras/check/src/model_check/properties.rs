@@ -24,6 +24,7 @@ pub fn open_results(
 ) -> Vec<(Property, PropertyResult)> {
     let is_script = protocol.script().is_some();
     let known = protocol.cluster().properties;
+
     // The search for one of a script's invariants also finds its errors. “The script runs” is the
     // last invariant.
     let script_runs = known.len().checked_sub(2).filter(|last| is_script && wanted < Some(*last));
@@ -32,6 +33,7 @@ pub fn open_results(
         .and_then(|script| script.examples())
         .map(|(_, examples)| examples)
         .unwrap_or_default();
+
     let declared = known.iter().enumerate().map(|(index, text)| {
         let title = LocalizedText::new(text.title(Lang::En), text.title(Lang::Zh));
         (text.property, Some(index), expectation_of(text.property), title)
@@ -39,6 +41,7 @@ pub fn open_results(
     let examples = examples
         .into_iter()
         .map(|example| (example, None, Expectation::Sometimes, LocalizedText::same(example.name)));
+
     let results = declared.chain(examples).enumerate();
     let results = results.filter_map(|(position, (property, index, expectation, title))| {
         let line = protocol.script().and_then(|script| script.line_of(property.name));

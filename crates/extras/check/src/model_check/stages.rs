@@ -128,12 +128,14 @@ impl<P: ProtocolView> Stages<P> {
         if let Some(script) = protocol.script() {
             script.watch_coverage();
         }
+
         let (properties, results) = open_results(protocol, scope.wanted).into_iter().unzip();
         let network = &setup.network;
         let ordered = network.default.fifo || network.links.values().any(|link| link.fifo);
         let assumptions = protocol.assumptions();
         let budget = Budget { bounds: own_bounds(protocol), ..scope.budget.benign() };
         let (scope, prefix_events) = (SearchScope { budget, ..scope }, scope.events);
+
         let cluster = protocol.cluster();
         let report = CheckReport {
             bounds: Bounds { budget, assumptions, ordered, prefix_events },
@@ -145,6 +147,7 @@ impl<P: ProtocolView> Stages<P> {
             properties: results,
             ..CheckReport::default()
         };
+
         let counts = Counts::default();
         let reductions = Reductions::default();
         let first = FirstSearch { status: SearchStatus::Running, counts, reductions };
@@ -167,18 +170,21 @@ impl<P: ProtocolView> Stages<P> {
             report,
             first,
         };
+
         // Twins in the prefix rule out a script's partitions, and the extent then names none.
         if stages.scope.budget.bounds.partitions > 0
             && full_model(&stages.setup, Vec::new(), stages.scope).is_err()
         {
             stages.scope.budget.bounds.partitions = 0;
         }
+
         // An exercise's goal grades its own run: a solution need not reach it under every fault.
         if stages.setup.protocol.script().is_some_and(|script| script.is_exercise())
             && scope.wanted.is_none()
         {
             stages.mark_unchecked(Some(Expectation::Eventually), Unchecked::NotSelected);
         }
+
         stages.begin_invariants(settings);
         stages.update_report();
         Ok(stages)
@@ -260,6 +266,7 @@ impl<P: ProtocolView> Stages<P> {
         if let Order::Walks(_) = self.settings.order {
             self.mark_unchecked(Some(Expectation::Eventually), Unchecked::Sampled);
         }
+
         if !self.open(Expectation::Eventually).is_empty() {
             let model = self.model();
             if model.has_byzantine_faults() {
@@ -273,6 +280,7 @@ impl<P: ProtocolView> Stages<P> {
             let search = LivenessSearch::new(model.clone(), settings);
             return Stage::Liveness(Box::new((model, search)));
         }
+
         let names = self.open(Expectation::Sometimes);
         if let Some((protocol, _)) =
             self.setup.protocol.script().and_then(|script| script.examples())
@@ -282,9 +290,11 @@ impl<P: ProtocolView> Stages<P> {
             let search = Invariants::new(setup, names, self.scope, self.further_settings());
             return Stage::Examples(Box::new(search));
         }
+
         if let Some(probe) = self.next_probe() {
             return probe;
         }
+
         let may_find_more = depends_on_clocks(&self.setup, self.scope)
             || self.setup.protocol.reads_clock()
                 && self.report.properties.iter().any(sampling::is_open);
@@ -403,6 +413,7 @@ impl<P: ProtocolView> Stages<P> {
             let prefix_length = actions_of(&self.setup, self.scope.events).len();
             self.refuted.extend(refuted_by(&decided, prefix_length));
         }
+
         let mut explanation =
             explain(&self.setup.protocol, self.properties[position], &decided, is_example);
         if let (Some(found), Some(run)) = (&mut explanation.counterexample, &decided.run) {
@@ -410,6 +421,7 @@ impl<P: ProtocolView> Stages<P> {
             found.explanation.extend(fault_model::remark(run, property, self.scope.budget));
         }
         let is_unknown = explanation.doubt.is_some();
+
         let result = &mut self.report.properties[position];
         result.explanation = explanation;
         result.verdict = match (decided.verdict, expectation) {
@@ -423,6 +435,7 @@ impl<P: ProtocolView> Stages<P> {
         result.method = decided.method;
         result.states = decided.states;
         result.run = decided.found;
+
         let Some(run) = decided.run else { return };
         let how =
             if decided.method == Method::RandomRuns { WITH_CLOCKS } else { IN_EVERY_SCHEDULE };
@@ -434,6 +447,7 @@ impl<P: ProtocolView> Stages<P> {
         if let Some(from) = result.run.as_ref().and_then(|found| found.loop_from) {
             mark_loop(&mut scenario.story, from);
         }
+
         if decided.verdict == Verdict::Violated {
             self.longest_miss.take_if(|(missed, _)| *missed == position);
             self.runs.push((position, scenario));
@@ -464,12 +478,14 @@ impl<P: ProtocolView> Stages<P> {
             self.states += search.counts().distinct.saturating_sub(before);
             self.report.pruned = self.report.pruned.max(search.reach.pruned);
         }
+
         if self.first.status == SearchStatus::Running
             && expectation == Expectation::Always
             && let Some(first) = search.current()
         {
             self.first = first;
         }
+
         if self.report.is_violated() {
             search.settings = self.further_settings();
         }
@@ -508,6 +524,7 @@ impl<P: ProtocolView> Stages<P> {
             }
         };
         self.report.pruned = self.report.pruned.max(model.pruned());
+
         let Some(&name) = self.open(Expectation::Eventually).first() else { return };
         let is_skipped = verdict != Verdict::Violated && model.has_skipped_goal();
         if is_at_limit(verdict)
@@ -517,6 +534,7 @@ impl<P: ProtocolView> Stages<P> {
             found = Some(FoundRun { steps: model.describe_run(&steps), ..FoundRun::default() });
             run = Some(longest);
         }
+
         // A goal behind a `limit` is open, too, but its search has come to an end.
         let Counts { distinct: states, waiting, .. } = search.counts();
         let growth = if is_at_limit(verdict) && waiting > 0 { search.growth() } else { None };
@@ -549,6 +567,7 @@ impl<P: ProtocolView> Stages<P> {
         if !invariants.is_empty() {
             return self.sample(invariants);
         }
+
         let mut stage = std::mem::replace(&mut self.stage, Stage::Ended);
         let goes_on = match &mut stage {
             Stage::Invariants(search) => {
@@ -596,12 +615,14 @@ impl<P: ProtocolView> Stages<P> {
             }
             Stage::Ended => return,
         };
+
         if self.settings.stop_at_violation && self.report.is_violated() {
             return self.stop(Unchecked::StoppedAtViolation);
         }
         if self.is_wanted_violated() {
             return self.stop(Unchecked::NotSelected);
         }
+
         if !goes_on {
             stage = self.next_stage();
             self.warn();

@@ -21,6 +21,7 @@ pub fn of_search(
     if reach.unused_budget.is_none() {
         warnings.retain(|warning| warning.kind != WarningKind::NeverRan);
     }
+
     let mut warn = |kind, text| warnings.push(Warning { kind, line: None, text });
     if !has_budget {
         let text = localized!(
@@ -29,6 +30,7 @@ pub fn of_search(
         );
         warn(WarningKind::NoSearch, text);
     }
+
     let unused = reach.unused_budget.as_deref().unwrap_or_default();
     // Restarts are in the budget by default, one for each crash.
     let is_implied = |key: &str| key == "restart" && unused.contains(&"torn");
@@ -48,6 +50,7 @@ pub fn of_search(
         );
         warn(WarningKind::UnusedFault, text);
     }
+
     if budget.timers == 0 && reach.has_armed_timer {
         let text = localized!(
             "no timer fired in the search: add, for example, timer=2 to the budget",

@@ -57,6 +57,7 @@ impl Checking {
         if worked_ms >= self.deadline_ms {
             self.end_at_deadline(worked_ms);
         }
+
         // One state of a script may take all the time that there is.
         let mut states = 1;
         while let Some(activity) = self.check.activity() {
@@ -79,6 +80,7 @@ impl Checking {
                 break;
             }
         }
+
         if report.check.is_violated() {
             self.deadline_ms = self.deadline_ms.min(worked_ms + AFTER_VIOLATION_MS);
         }

@@ -41,8 +41,10 @@ pub fn tell(
     let (Some(found), Some(translated)) = (found(Lang::En), found(Lang::Zh)) else {
         return Story::default();
     };
+
     let name = properties[found.property].text;
     let mut notes = notes_before(player, &found);
+
     let mut evidence = LocalizedText::new(&found.text, &translated.text);
     if is_goal(property) {
         // It is prose, not a list of values, and the narration may go on after it.
@@ -52,6 +54,7 @@ pub fn tell(
     let verdict = localized!("Violated: {}. {}", "违反：{}。{}", quoted, evidence);
     let at = player.outline(found.event).map_or(found.at, |event| event.time);
     notes.push(StoryNote::new(at, verdict));
+
     Story {
         title: title(name),
         summary: summary(name, rules, how_found),

@@ -105,11 +105,13 @@ impl TestPlayer {
         if event >= count {
             return Cone::default();
         }
+
         let ties = |index: u32| {
             let step = trace.events[index as usize].step;
             let sender = message_of(step).map(|id| trace.messages[id as usize].sent_by as usize);
             (trace.node_of(step).map(usize::from), sender)
         };
+
         let mut is_in_cone = vec![false; count as usize];
         is_in_cone[event as usize] = true;
         let mut is_reached = vec![false; trace.nodes.len()];
@@ -120,6 +122,7 @@ impl TestPlayer {
                 node.into_iter().for_each(|node| is_reached[node] = true);
             }
         }
+
         is_reached.fill(false);
         for index in event..count {
             let (node, sender) = ties(index);
@@ -129,6 +132,7 @@ impl TestPlayer {
                 node.into_iter().for_each(|node| is_reached[node] = true);
             }
         }
+
         let within = |events: Range<u32>| events.filter(|it| is_in_cone[*it as usize]).collect();
         Cone { past: within(0..event), future: within(event + 1..count) }
     }

@@ -32,8 +32,10 @@ pub fn kinds(trace: &Trace) -> (Vec<MessageKind>, Vec<u8>) {
         *known = known.or(request.filter(|request| *request != message.kind as usize));
         is_of_clients[message.kind as usize] |= is_client(trace, message.from);
     }
+
     let mut order: Vec<usize> = (0..count).collect();
     order.sort_by_key(|it| (request_of[*it].is_some(), !is_of_clients[*it], &trace.types[*it]));
+
     let (mut kinds, mut positions) = (Vec::<MessageKind>::new(), vec![None::<usize>; count]);
     let mut requests = 0;
     for index in order.into_iter().take(KINDS_MAX) {
@@ -53,6 +55,7 @@ pub fn kinds(trace: &Trace) -> (Vec<MessageKind>, Vec<u8>) {
         positions[index] = Some(kinds.len());
         kinds.push(kind);
     }
+
     let other = kinds.len();
     kinds.extend(positions.contains(&None).then_some(OTHER));
     (kinds, positions.into_iter().map(|position| position.unwrap_or(other) as u8).collect())

@@ -72,6 +72,7 @@ impl Life {
         let end = |spans: &mut Vec<Range<u32>>| {
             spans.last_mut().into_iter().for_each(|span| span.end = span.end.min(event));
         };
+
         match step {
             TraceStep::Delivered(message) => self.received.push((event, message as usize)),
             TraceStep::Crashed(_) => {
@@ -91,6 +92,7 @@ impl Life {
             }
             _ => {}
         }
+
         if matches!(
             step,
             TraceStep::Synced(_) | TraceStep::WrittenBack(_) | TraceStep::RestartedEmpty(_)

@@ -44,6 +44,7 @@ impl Commits {
             let mut lines = before(&life.states, applied).iter().rev().take(LINES_BACK_MAX);
             lines.find_map(|(_, at)| state_with_log(line(trace, *at))).unwrap_or_default()
         }));
+
         let committed = before(&self.indexes, applied).last().map_or(0, |(_, index)| *index);
         let settled = |state: &RaftState| {
             let differs = state.committed().find(|(index, it)| !self.has(*index, *it, applied));
@@ -51,6 +52,7 @@ impl Commits {
         };
         let longest = states.iter().copied().map(length).max().unwrap_or(0);
         let folded = folded(states.iter().map(settled).min().unwrap_or(0), longest);
+
         let servers = (0..).zip(lives).zip(states).map(|((node, life), state)| {
             let is_up = life.status(applied) != Status::Crashed;
             let now = life.state(trace, applied).and_then(RaftState::parse).unwrap_or_default();
@@ -65,6 +67,7 @@ impl Commits {
                 commit_index: is_up.then(|| state.commit.unwrap_or(0)),
             }
         });
+
         let command = |index| drawn(self.entry(index, applied), true).command;
         Logs {
             servers: servers.collect(),

@@ -52,6 +52,7 @@ pub(super) fn layout(spec: &PlotSpec) -> Scene {
     let chosen = spec.chosen();
     let baseline = spec.data.baselines[chosen];
     let scale = scale(spec, &samples, baseline);
+
     let name = spec.data.measure.title().get(spec.lang);
     let title = text!(spec.lang, "CDF of {name}", "{name}的累积分布（CDF）");
     let mut notes = vec![common];
@@ -59,11 +60,13 @@ pub(super) fn layout(spec: &PlotSpec) -> Scene {
     notes.extend(frame::run_notes(spec, shown.iter().map(|(setting, _)| *setting)));
     notes.extend(band_note(spec, &spec.data.samples[chosen]));
     let mut scene = frame::with_heading(spec, &title, &notes);
+
     let axes = axes(spec, &mut scene, scale, &samples);
     for (style, (setting, _)) in shown.iter().enumerate() {
         curve(&mut scene, &axes, spec, *setting, style);
     }
     count_beyond(&mut scene, &axes, spec, &shown);
+
     let named = if shown.len() > 1 { &shown[..] } else { &[] };
     let mut names: Vec<(usize, String)> =
         named.iter().enumerate().map(|(style, (_, name))| (style, name.clone())).collect();
@@ -73,6 +76,7 @@ pub(super) fn layout(spec: &PlotSpec) -> Scene {
         names.push((BASELINE, spec.say("median without faults", "无故障时的中位数")));
     }
     name_lines(&mut scene, &axes.area, &names);
+
     let selected = spec.selected.and_then(|mark| spec.data.find(mark));
     scene.cursor = selected.map(|(index, _)| axes.cursor(&spec.data.samples[chosen], index));
     scene
@@ -142,6 +146,7 @@ fn axes(spec: &PlotSpec, scene: &mut Scene, scale: Scale, samples: &[&Sample]) -
     let area =
         Rect::new(left, scene.size.height, spec.width - left - 14.0, frame::area_height(spec));
     let mut axes = Axes { area, scale, gutter: area.right };
+
     let most = samples.iter().map(|sample| beyond(&axes, sample)).max().unwrap_or(0);
     let heading = spec.say("beyond", "轴外");
     if most > 0 {
@@ -151,6 +156,7 @@ fn axes(spec: &PlotSpec, scene: &mut Scene, scale: Scale, samples: &[&Sample]) -
         let at = Point::new(axes.gutter, area.bottom + LINE + 2.0);
         scene.write(TextRole::Tick, &heading, at, Anchor::Middle);
     }
+
     let area = axes.area;
     scene.y_axis(&area, &shares);
     let placed = |(share, text): (f64, String)| (area.left + share * area.width(), text);
@@ -158,6 +164,7 @@ fn axes(spec: &PlotSpec, scene: &mut Scene, scale: Scale, samples: &[&Sample]) -
     let has_values = samples.iter().any(|sample| !sample.finished().is_empty());
     let ticks = if has_values { axes.scale.ticks() } else { Vec::new() };
     scene.x_axis(area.bottom, &ticks.into_iter().map(placed).collect::<Vec<_>>());
+
     let mut title = frame::with_unit(spec, spec.data.measure.title().get(spec.lang));
     if axes.scale.is_log {
         title += &spec.say(", log scale", "，对数刻度");
@@ -172,10 +179,12 @@ fn curve(scene: &mut Scene, axes: &Axes, spec: &PlotSpec, setting: usize, style:
     if sample.is_empty() {
         return;
     }
+
     let first = sample.runs().partition_point(|run| run.value == f64::NEG_INFINITY);
     let on_axis = sample.runs().iter().enumerate().skip(first);
     let on_axis: Vec<(usize, f64)> =
         on_axis.map_while(|(at, run)| Some((at, axes.x(run.value)?))).collect();
+
     let mut from = Point::new(area.left, axes.y(sample, first));
     let mut points = vec![from];
     let mut before: Option<Target> = None;
@@ -198,9 +207,11 @@ fn curve(scene: &mut Scene, axes: &Axes, spec: &PlotSpec, setting: usize, style:
         points.push(to);
         from = to;
     }
+
     let end = Point::new(area.right, from.y);
     scene.targets.extend(before.map(|target| Target { area: spanning(from, end), ..target }));
     points.push(end);
+
     if setting == spec.chosen() {
         let half = cdf_band(sample.len()) * area.height();
         let shifted = |point: &Point, by: f64| {

@@ -45,6 +45,7 @@ pub(super) fn layout(spec: &PlotSpec) -> Scene {
         estimates.iter().flatten().map(|estimate| compact(estimate.value, spec.unit())).collect();
     let mut facets = Facets::new(&spec.data.grid, spec.lang);
     let best = best_of_each_row(spec, &facets, &estimates);
+
     let bold = TextRole::Value { depth: 0, is_best: true }.font();
     let widest = texts.iter().map(|text| bold.width(text)).fold(0.0, f64::max);
     let widths = |facets: &Facets| Widths::new(spec, facets, widest.ceil() + GAP);
@@ -56,10 +57,12 @@ pub(super) fn layout(spec: &PlotSpec) -> Scene {
         facets = transposed;
     }
     let widths = widths(&facets);
+
     let mut scene = heading(spec, !best.is_empty(), is_transposed);
     scene.size.height -= 10.0;
     scene.write_lines(TextRole::Tick, &[capitalized(&facets.rows.title)], "");
     scene.size.width = spec.width.max(widths.total(&facets));
+
     let rows = facets.settings.len();
     let height = (240.0 / rows as f64).clamp(28.0, 44.0).floor();
     let across = widths.total(&facets) - widths.labels - GAP;
@@ -77,6 +80,7 @@ pub(super) fn layout(spec: &PlotSpec) -> Scene {
             cell(&mut scene, spec, rect, *setting, &estimates, best.contains(setting));
         }
     }
+
     let tick = |(column, label): (usize, &String)| {
         let room =
             if facets.columns.numbers.is_some() { CELL_WIDTH_MAX } else { widths.cell - 5.0 };

@@ -62,6 +62,7 @@ pub(super) fn layout(spec: &PlotSpec) -> Scene {
     let (chosen_row, chosen_column) = facets.place(spec.chosen());
     let rows = spread(facets.settings.len(), chosen_row);
     let chosen = rows.iter().position(|row| *row == chosen_row).unwrap_or(0);
+
     let is_numeric = facets.columns.numbers.as_ref().is_some_and(|numbers| numbers.len() > 1);
     let items =
         |row: &usize| items(spec, &facets.settings[*row], *row == chosen_row || !is_numeric);
@@ -71,18 +72,22 @@ pub(super) fn layout(spec: &PlotSpec) -> Scene {
     let baselines: Vec<(usize, f64)> =
         facets.settings[chosen_row].iter().enumerate().filter_map(baseline).collect();
     let selected = spec.selected.and_then(|mark| spec.data.find(mark)).map(|(_, run)| run.value);
+
     let mut values: Vec<f64> = lines.iter().flatten().flat_map(Item::values).collect();
     values.extend(baselines.iter().map(|(_, value)| *value).chain(selected));
     let scale = scale(spec, &values);
+
     let mut scene = heading(spec, rows.iter().map(|row| &facets.settings[*row]), &scale);
     let area = y_axis(spec, &mut scene, &scale, &values);
     let (columns, slot) = x_axis(&mut scene, &area, &facets.columns, is_numeric);
     let slot = slot.map(|slot| (slot * 0.7 / lines.len() as f64).min(44.0));
     let axes = Axes { area, scale, columns, slot, lines: lines.len() };
+
     for (style, items) in lines.iter().enumerate() {
         bands(&mut scene, &axes, style, items);
         line(&mut scene, &axes, style, items);
     }
+
     let named = rows.iter().map(|row| facets.rows.names[*row].clone()).enumerate();
     let mut names: Vec<(usize, String)> = named.filter(|(_, name)| !name.is_empty()).collect();
     if !baselines.is_empty() {
@@ -90,6 +95,7 @@ pub(super) fn layout(spec: &PlotSpec) -> Scene {
         names.push((BASELINE, spec.say("median without faults", "无故障时的中位数")));
     }
     name_lines(&mut scene, &area, &names);
+
     scene.cursor = selected.map(|value| axes.cursor(axes.at(chosen, chosen_column, value)));
     scene
 }
@@ -185,6 +191,7 @@ fn x_axis(
             .map(|column| area.left + (column as f64 + 0.5) * slot)
             .collect(),
     };
+
     let labels = positions.iter().copied().zip(&columns.labels);
     if is_numeric || frame::widest(&columns.labels) + 6.0 <= slot {
         scene.x_axis(bottom, &labels.map(|(x, text)| (x, text.clone())).collect::<Vec<_>>());
@@ -197,6 +204,7 @@ fn x_axis(
         }
         scene.size.height = bottom + 2.0 * LINE + 2.0 * MIDDLE;
     }
+
     scene.x_title(area, &columns.title);
     (positions, (!is_numeric).then_some(slot))
 }
@@ -226,6 +234,7 @@ fn line(scene: &mut Scene, axes: &Axes, style: usize, items: &[Item]) {
         let mark = Mark { setting: item.setting, seed };
         Target { mark, area: Rect::around(at, 0.0, 0.0), cursor: axes.cursor(at) }
     };
+
     for item in items {
         let Estimate { value, seed, low, high, .. } = item.estimate;
         let at = axes.at(style, item.column, value);
@@ -246,6 +255,7 @@ fn line(scene: &mut Scene, axes: &Axes, style: usize, items: &[Item]) {
             }
         }
     }
+
     if axes.slot.is_none() {
         // A line to an unfinished setting would suggest values in between.
         for part in

@@ -68,11 +68,13 @@ fn place(
         .filter(|(of, _)| *of == Some(style))
         .map(|(_, piece)| piece.centre())
         .collect();
+
     let distance = |rect: &Rect, counts: &dyn Fn(Option<usize>) -> bool| {
         let distances =
             pieces.iter().filter(|(of, _)| counts(*of)).map(|(_, piece)| gap(piece, rect));
         distances.fold(f64::INFINITY, f64::min)
     };
+
     let candidates = own.iter().step_by(own.len().div_ceil(TRIES).max(1)).flat_map(|on| {
         [
             (9.0, 17.0, Anchor::Start),
@@ -84,6 +86,7 @@ fn place(
             TextRole::Name(style).label(name, Point::new(on.x + dx, on.y + dy), anchor)
         })
     });
+
     let scored = candidates.filter_map(|label| {
         let rect = &label.rect;
         if !rect.is_inside(area) || taken.iter().any(|other| gap(other, rect) < 4.0) {

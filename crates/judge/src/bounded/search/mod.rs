@@ -81,6 +81,7 @@ pub(crate) fn search(
         let suspect = Some(stuck + 1);
         Finding::Illegal(Illegal { reason: (), explained, suspect, is_proven: false })
     };
+
     let (mut explained, mut round) = (0, 0);
     loop {
         let scale = 1_usize << (2 * round).min(30);

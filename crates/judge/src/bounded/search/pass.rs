@@ -136,6 +136,7 @@ impl<'a> Pass<'a> {
     pub fn run(mut self, state: u64, patience: usize) -> (End, usize) {
         let (position, done) = (self.first, Slots::default());
         self.visit(Configuration { position, done, state, used: NOTHING });
+
         let (mut stalled, mut tasks_max) = (0_usize, 1024);
         while self.furthest < self.end {
             let Some(task) = self.tasks.pop() else {
@@ -169,6 +170,7 @@ impl<'a> Pass<'a> {
                 return (End::Stopped(cause), self.furthest);
             }
         }
+
         (End::Reached, self.furthest)
     }
 
@@ -248,6 +250,7 @@ impl<'a> Pass<'a> {
         let pending = self.layer(from.position).pending.clone();
         let keys = self.urgent_keys(&from);
         let mut next = Vec::new();
+
         for position in pending.iter().map(|position| *position as usize) {
             let completed = &self.timeline.completed;
             let Completed {
@@ -274,9 +277,11 @@ impl<'a> Pass<'a> {
             next.extend(self.machine.step(action, from.state).map(|state| (slot, state)));
         }
         self.steps += pending.len();
+
         if !self.timeline.timeouts.is_empty() {
             self.push(from.clone(), true);
         }
+
         for (slot, state) in next.into_iter().rev() {
             let mut after = Configuration { state, ..from.clone() };
             after.done.toggle(slot);
@@ -356,6 +361,7 @@ impl<'a> Pass<'a> {
             next.done.toggle(slot);
             (next.position, arrived) = (next.position + 1, Some(layer.arrived));
         }
+
         self.furthest = self.furthest.max(next.position);
         let is_new = next.position < self.end && self.remember(&next);
         if is_new {

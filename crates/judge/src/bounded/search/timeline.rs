@@ -104,10 +104,13 @@ impl Timeline {
                 is_predecessor: false,
             });
         }
+
         completed.sort_unstable_by_key(|operation| operation.response);
         let mut successors = link_predecessors(calls, &mut completed);
+
         let mut arrivals: Vec<u32> = (0..completed.len() as u32).collect();
         arrivals.sort_by_key(|position| completed[*position as usize].invoked);
+
         let timeouts = timeouts.into_iter().map(|(action, invocations)| Timeouts {
             action,
             invocations,
@@ -115,6 +118,7 @@ impl Timeline {
             useful_until: machine.useful_until(action),
         });
         let timeouts = timeouts.filter(|group| group.useful_until > group.invocations[0]).collect();
+
         let actions = calls.iter().map(|call| call.action as usize + 1).max().unwrap_or(0);
         Timeline { completed, arrivals, timeouts, actions, slots: slots.len() }
     }

@@ -30,6 +30,7 @@ impl Order {
         let mut starts = vec![0; count + 1];
         (0..count).flat_map(|node| graph.edges(node)).for_each(|edge| starts[edge.to] += 1);
         (1..=count).for_each(|node| starts[node] += starts[node - 1]);
+
         let mut given = vec![0; starts[count]];
         for node in (0..count).rev() {
             for edge in graph.edges(node) {
@@ -37,6 +38,7 @@ impl Order {
                 given[starts[edge.to]] = node as u32;
             }
         }
+
         let (mut nodes, mut positions) = (Vec::with_capacity(count), vec![0; count]);
         let (mut is_entered, mut path) = (vec![false; count], Vec::new());
         for root in wanted.iter().copied().chain(0..count) {
@@ -55,6 +57,7 @@ impl Order {
                 }
             }
         }
+
         let (added, paths) = (vec![Vec::new(); count], vec![None; count]);
         Order { given, starts, added, added_count: 0, nodes, positions, paths, steps: 0 }
     }
@@ -85,6 +88,7 @@ impl Order {
     pub fn pull(&mut self, from: usize, to: usize) -> Result<Vec<u32>, Vec<u64>> {
         let limit = self.positions[to];
         let mut found = Vec::new();
+
         // Edges of the given graph are followed first.
         let mut queue = VecDeque::from([(from as u32, (from as u32, None))]);
         while self.paths[to].is_none()
@@ -103,6 +107,7 @@ impl Order {
             }
             queue.extend(self.added[at].iter().map(|(it, choice)| (*it, (node, Some(*choice)))));
         }
+
         let cycle = self.paths[to].map(|_| {
             let (mut node, mut choices) = (to, Vec::new());
             while node != from
@@ -117,6 +122,7 @@ impl Order {
         if let Some(choices) = cycle {
             return Err(choices);
         }
+
         found.sort_unstable_by_key(|node| self.positions[*node as usize]);
         Ok(found)
     }

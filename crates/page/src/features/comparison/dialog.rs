@@ -49,6 +49,7 @@ pub fn compare(props: &CompareProps) -> Html {
             </li>
         })
     });
+
     if !props.room {
         return html! { <p>{ ui.t(words::BESIDE_FULL) }</p> };
     }

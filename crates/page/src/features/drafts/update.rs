@@ -30,15 +30,18 @@ const DETAIL_FAULTS: usize = 2;
 pub fn work_of(model: &Model, link: Option<&str>) -> Option<Work> {
     let run = model.run()?;
     let Document { scenario: whole, text, note, .. } = &model.document()?;
+
     let lang = model.settings.lang;
     let script = editor::update::draft(model);
     let note = note.as_ref();
+
     let has_own_story = whole.story != Default::default() && !has_story_of_gallery(whole);
     let title = match (whole.story.title.get(lang), script) {
         ("", Some(script)) => title_of_script(&script.text),
         ("", None) => run.cluster.protocol.get(lang).into(),
         (title, _) => title.into(),
     };
+
     let file = || file::to_json(whole, None, &catalog::protocols()).ok();
     Some(Work {
         title: strings::with_faults(title, whole.faults.len(), lang),

@@ -44,6 +44,7 @@ pub fn column(context: &RenderContext) -> Html {
     let has_error = draft(model, run).is_some_and(Draft::has_error);
     let width = Width::of(model);
     let style = format!("--width:{}px", width.now);
+
     html! {
         <div class="editor" {style} onkeydown={on_column_key(ui)}>
             <div class="file">
@@ -124,17 +125,20 @@ fn field_and_search(context: &RenderContext, wraps: bool) -> Html {
     let whole = running(run);
     let shown = || SCRIPTS.get().map_or(whole, |scripts| (scripts.shown)(whole));
     let text = draft.map_or_else(shown, Draft::shown);
+
     let errors = draft.map(|draft| draft.errors.clone()).unwrap_or_default();
     let is_running = draft.is_none_or(|draft| draft.text == whole);
     let wrong_line = errors.first().map(|error| error.line(text));
     // The model checker's verdict disappears as soon as the text differs from the checked script.
     let task = if is_running { model.explorer.search() } else { None };
+
     let constants = constants(ConstantsProps {
         ui: ui.clone(),
         script: whole.to_string().into(),
         disabled: wrong_line.is_some(),
         refusals: model.editor.refusals,
     });
+
     html! {
         <>
             { exercise(context, whole) }

@@ -19,6 +19,7 @@ pub fn exercise(context: &RenderContext, script: &str) -> Html {
     let RenderContext { ui, model, run, .. } = *context;
     let exercise = SCRIPTS.get().and_then(|scripts| (scripts.exercise)(script));
     let Some([question, hint]) = exercise else { return Html::default() };
+
     let checks = checks_at_end(run);
     let properties = run.cluster.properties.iter().enumerate();
     let properties = properties.filter(|(_, one)| !one.text.en.is_empty()).map(|(index, one)| {
@@ -30,12 +31,14 @@ pub fn exercise(context: &RenderContext, script: &str) -> Html {
         };
         html! { <li>{ mark }{ ui.t(one.text) }</li> }
     });
+
     let draft = model.editor.draft.as_deref().filter(|draft| draft.running == script);
     let is_changed = draft.is_some_and(|draft| draft.text != script);
     let is_searched = !is_changed && is_searched(&model.explorer);
     let verdict = is_searched.then(|| verdict(&model.explorer, script, holds(&checks)));
     let is_proved = verdict == Some(words::SOLVED);
     let was_solved = run.edited().base.is_some_and(|id| has_seen(&model.gallery.seen, id));
+
     html! {
         <section class="exercise" aria-labelledby="exercise-title">
             <h2 id="exercise-title">

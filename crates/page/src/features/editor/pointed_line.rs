@@ -35,9 +35,11 @@ pub fn read(model: &mut Model) -> Vec<Cmd> {
     if model.editor.pointed_line.generation != model.generation {
         return Vec::new();
     }
+
     let starts = LineStarts::of((scripts.text)(&run.scenario));
     let first = model.editor.pointed_line.read;
     let end = run.events.min(EVENTS_MAX);
+
     let player = run.player.borrow();
     let allowance = Allowance::of(&**player);
     let mut ran = Vec::new();
@@ -53,9 +55,11 @@ pub fn read(model: &mut Model) -> Vec<Cmd> {
         last += 1;
     }
     drop(player);
+
     model.editor.pointed_line.ran.extend(ran);
     model.editor.pointed_line.read = last;
     model.editor.pointed_line.find();
+
     if last == end {
         return Vec::new();
     }

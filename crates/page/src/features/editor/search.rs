@@ -17,6 +17,7 @@ pub fn search(context: &RenderContext, task: Option<&Task>, wrong_line: Option<u
     let is_working = task.is_some_and(|task| !task.report.outcome.is_over());
     let bounds = Msg::DialogOpened { dialog: Dialog::Explore };
     let verdicts = task.map(|_| context.editing(|views| views.verdicts));
+
     html! {
         <section class="search-box" aria-label={ui.t(words::SEARCH)}>
             { verdicts.unwrap_or_default() }

@@ -85,6 +85,7 @@ fn update_script(model: &mut Model, msg: EditorMsg) -> Vec<Cmd> {
     let running = (scripts.text)(&run.scenario).to_string();
     // Ignore a draft of another script, left over from an undo or from a run that was open before.
     let draft = model.editor.draft.clone().filter(|draft| draft.running == running);
+
     match msg {
         EditorMsg::LinePointed { line } => {
             let is_running = draft.is_none_or(|draft| draft.text == running);

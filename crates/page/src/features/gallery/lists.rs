@@ -103,6 +103,7 @@ fn section(
     let is_solvable = id == CHALLENGES;
     let stories: Vec<&Story> = items.iter().map(|item| item.story).collect();
     let done = if is_solvable { words::SOLVED } else { words::SEEN };
+
     html! {
         <section class="family" id={section_id(id)} tabindex="-1">
             <header>

@@ -57,8 +57,10 @@ fn pitch(Visitor { ui, seen, .. }: &Visitor) -> Html {
     let is_draft = |key: &String| key.starts_with(PREFIX) || key == OLD_SCRIPT;
     let has_drafts = ui.platform.storage().keys().iter().any(is_draft);
     let list_drafts = ui.on_click(Msg::DialogOpened { dialog: Dialog::Drafts });
+
     let raft = Progress::of(&path_through(&["raft"], &topics_of_front_door()), seen);
     let start = if raft.is_under_way() { words::CONTINUE_RAFT } else { words::START_RAFT };
+
     html! {
         <>
             <h1>
@@ -138,12 +140,14 @@ fn for_engineers(ui: &UiContext) -> Html {
     let link = |address: &str, entry: Html| {
         html! { <li><a href={format!("#{address}")}>{ entry }</a></li> }
     };
+
     let code = entry(icons::TERMINAL, words::TEST_CODE, words::TEST_CODE_TEXT);
     let model_check = entry(icons::TREE, words::MODEL_CHECK, words::MODEL_CHECK_TEXT);
     let history = entry(icons::HISTORY, words::CHECK_HISTORY, words::CHECK_HISTORY_TEXT);
     let trace = entry(icons::TRACE, strings::OPEN_TRACE, words::OPEN_TRACE_TEXT);
     let open_trace = ui.on_click(Msg::DialogOpened { dialog: Dialog::Trace });
     let script = entry(icons::CODE, strings::WRITE_PROTOCOL, words::WRITE_PROTOCOL_TEXT);
+
     html! {
         <section class="engineers" aria-labelledby="engineers">
             <h2 id="engineers">{ ui.t(words::FOR_ENGINEERS) }</h2>

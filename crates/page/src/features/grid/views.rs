@@ -25,10 +25,12 @@ pub fn drawing(context: &RenderContext, picture: &Rc<Picture>, paint: grid::Pain
     let exists = |node: &NodeId| node.index() < picture.nodes.len();
     let selected = model.grid_choice(run).node;
     let pointed = model.grid.pointed.filter(exists);
+
     let network = derived.grid.network.clone();
     let spread = derived.grid.spread.clone();
     let player = run.player.borrow();
     let view = GridView::new(&**player, run.playhead, (picture.clone(), network), spread, pointed);
+
     let aim = match model.selection.tool {
         _ if !ui.editable => Aim::Either,
         Tool::Select | Tool::Leave | Tool::Weight | Tool::Twin => Aim::Either,
@@ -44,6 +46,7 @@ pub fn drawing(context: &RenderContext, picture: &Rc<Picture>, paint: grid::Pain
         _ => ui.t(words::POINT_HINT).into(),
     };
     let legend = legend(context, &view);
+
     let props = GridProps {
         surface: ui.surface.clone(),
         lang: ui.lang,
@@ -65,6 +68,7 @@ pub fn drawing(context: &RenderContext, picture: &Rc<Picture>, paint: grid::Pain
         on_area: ui.send.reform(|nodes| GridMsg::AreaMarked { nodes }.into()),
         on_ground: callbacks.on_ground.clone(),
     };
+
     let live = if model.playback.playing { "off" } else { "polite" };
     html! {
         <>
@@ -87,18 +91,22 @@ fn legend(context: &RenderContext, view: &GridView) -> Html {
     let entry = |class: &'static str, count: usize, name: &str| {
         html! { <li><i {class} />{ format!("{count} {name}") }</li> }
     };
+
     let beliefs = labels::HEALTHS.into_iter().map(|health| {
         let name = labels::health(health);
         entry(name.en, view.count(health), ui.t(name))
     });
+
     let crashed = view.picture.nodes.iter().filter(|node| node.status == Status::Crashed).count();
     let groups = labels::groups(view, ui.lang);
+
     // Omit the key to message kinds when beliefs are shown, because the few messages then have
     // labels, and when messages take the color of their term.
     let is_explained = view.spread.is_none() && !run.cluster.has_terms();
     let kinds = run.cluster.message_kinds.iter().map(|kind| {
         html! { <li><i class={classes!("kind", hue_class(kind.hue))} />{ kind.name }</li> }
     });
+
     html! {
         <ul class="grid-legend">
             if let Some(spread) = &view.spread {
@@ -121,8 +129,10 @@ pub fn bar(context: &RenderContext) -> Html {
     if model.layer() != Layer::Full {
         return Html::default();
     }
+
     let options = &model.grid;
     let node = focus(context);
+
     let directions = [(words::ABOUT, Direction::About), (words::BY, Direction::By)];
     let directions = directions.map(|(label, direction)| {
         Choice::new(label, direction == options.direction, GridMsg::DirectionPicked { direction })
@@ -130,7 +140,9 @@ pub fn bar(context: &RenderContext) -> Html {
     let layouts = [(words::GRID, false), (words::GRAPH, true)].map(|(label, shown)| {
         Choice::new(label, shown == options.shows_graph, GridMsg::GraphShown { shown })
     });
+
     let is_pinned = node.is_some_and(|node| options.pinned.contains(&node));
+
     html! {
         <div class="grid-bar">
             { memo(picker, PickerProps { ui: ui.clone(), cluster: run.cluster.clone(), node }) }

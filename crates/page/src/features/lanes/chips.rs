@@ -18,6 +18,7 @@ pub fn chips(contexts: &[RenderContext]) -> Html {
     let Some(&RenderContext { ui, model, run, derived, .. }) = contexts.first() else {
         return Html::default();
     };
+
     let has_diagram =
         !sides::has_rows(contexts) && contexts.iter().any(|side| model.has_lanes(side.run));
     let has_rows = matches!(derived.timeline.drawn, Drawn::Rows(_));
@@ -32,6 +33,7 @@ pub fn chips(contexts: &[RenderContext]) -> Html {
         chip(ui, part.label(), model.lanes.shown.contains(part), LaneMsg::Toggled { part }.into())
     });
     let mut chips: Vec<Html> = parts.collect();
+
     if has_diagram && derived.timeline.allows_rows {
         let axis = if has_rows { Axis::Time } else { Axis::Rows };
         chips.insert(
@@ -39,6 +41,7 @@ pub fn chips(contexts: &[RenderContext]) -> Html {
             chip(ui, words::TIME_TO_SCALE, !has_rows, LaneMsg::AxisPicked { axis }.into()),
         );
     }
+
     let story = &model.story;
     let shown = model.story.shows_future;
     // While a violation is explained, the future is shown whatever the chip says.
@@ -49,11 +52,13 @@ pub fn chips(contexts: &[RenderContext]) -> Html {
         let toggled = StoryMsg::FutureShown { shown: !shown };
         chips.push(chip(ui, words::FUTURE_EVENTS, shown, toggled.into()));
     }
+
     let is_folded = !model.playback.pace.scale.skips.is_empty();
     if has_diagram && !has_rows && (is_folded || model.lanes.shows_idle_time) {
         let toggled = LaneMsg::IdleTimeSwitched.into();
         chips.push(chip(ui, words::IDLE_TIME, model.lanes.shows_idle_time, toggled));
     }
+
     if chips.is_empty() {
         return Html::default();
     }

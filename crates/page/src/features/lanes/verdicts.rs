@@ -24,6 +24,7 @@ pub fn verdicts(context: &RenderContext) -> Html {
     if !derived.lanes.has_verdicts {
         return Html::default();
     }
+
     let applied = run.playhead.applied;
     let explained = derived.lanes.explained;
     // Clicking a violated guarantee shows its proof; clicking any other shows its definition.
@@ -31,6 +32,7 @@ pub fn verdicts(context: &RenderContext) -> Html {
     let asked = asked.filter(|asked| promises.contains(asked));
     let standing = |promise: &Promise| judged.checked_at(*promise, applied);
     let strongest = promises.iter().find(|promise| standing(promise) == Status::Holds).copied();
+
     let chips = promises.into_iter().map(|promise| {
         let (name, meaning) = promise_text(promise);
         let (class, sign, at) = match standing(&promise) {
@@ -58,6 +60,7 @@ pub fn verdicts(context: &RenderContext) -> Html {
             </button>
         }
     });
+
     html! {
         <div class="verdicts">
             <div class="levels" role="group" aria-label={ui.t(words::PROMISES)}>

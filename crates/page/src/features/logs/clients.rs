@@ -80,6 +80,7 @@ fn client(ui: &UiContext, player: &dyn Player, attempts: &Attempts, applied: u32
         _ => OperationEnd::Open,
     };
     let is_answered = matches!(end, OperationEnd::Answered(_));
+
     let rows = shown.iter().zip(1..).map(|(attempt, place)| {
         let waits = end == OperationEnd::Open && place == shown.len();
         html! {
@@ -91,6 +92,7 @@ fn client(ui: &UiContext, player: &dyn Player, attempts: &Attempts, applied: u32
             </>
         }
     });
+
     html! {
         <tbody>
             <tr>

@@ -92,6 +92,7 @@ pub fn side_verdict(context: &RenderContext) -> Html {
             </span>
         });
     }
+
     let (sign, class, summary) = if !has_checked_invariant(context) {
         ("–", "wait", words::NOT_CHECKED_YET)
     } else if has_ended(context) {
@@ -99,6 +100,7 @@ pub fn side_verdict(context: &RenderContext) -> Html {
     } else {
         ("…", "wait", words::NONE_VIOLATED_YET)
     };
+
     html! {
         <span class="verdict">
             if listed.is_empty() {

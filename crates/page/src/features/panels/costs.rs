@@ -22,11 +22,14 @@ pub fn costs(props: &CostsProps) -> Html {
     let CostsProps { ui, cluster, costs } = props;
     let kinds = cluster.message_kinds.iter().zip(&costs.messages).filter(|(_, count)| **count > 0);
     let kinds: Vec<String> = kinds.map(|(kind, count)| format!("{} {count}", kind.name)).collect();
+
     let roles = costs.by_role(cluster).into_iter().filter(|(_, writes)| writes.all() > 0);
     let roles = roles.map(|(role, writes)| {
         row(words::writes_of(ui.t(role), ui.lang), words::forced_and_lazy(writes, ui.lang))
     });
+
     let works = costs.works.iter().map(|work| transaction(ui, work));
+
     html! {
         <details class="costs" data-scroll="y">
             <summary>

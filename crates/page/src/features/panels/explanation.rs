@@ -29,6 +29,7 @@ fn use_explanation(props: &ExplanationProps) -> Html {
         let platform = ui.platform.clone();
         use_effect_with(props.violation.event, move |_| platform.reveal(&frame));
     }
+
     let culprits = props.culprits.iter().map(|event| {
         let index = event.index;
         html! {
@@ -43,6 +44,7 @@ fn use_explanation(props: &ExplanationProps) -> Html {
             </li>
         }
     });
+
     let broken: Vec<Html> = (props.cluster.rules_off(&props.scenario.params))
         .map(|param| {
             let value = param.spec.default.to_string();
@@ -66,6 +68,7 @@ fn use_explanation(props: &ExplanationProps) -> Html {
             }
         })
         .collect();
+
     html! {
         <div ref={frame} class="why">
             if props.violation.text != props.repeats {

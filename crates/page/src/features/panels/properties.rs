@@ -66,6 +66,7 @@ pub fn property_list(props: PropertiesProps) -> Html {
 fn use_property_list(props: &PropertiesProps) -> Html {
     let ui = &props.ui;
     let lists_all = use_state(|| false);
+
     let of_kind = |kind| {
         let rows = props.properties.iter().zip(props.checks.iter().copied());
         // A script may have no goal.
@@ -75,16 +76,19 @@ fn use_property_list(props: &PropertiesProps) -> Html {
     };
     let safety: Vec<Row> = of_kind(PropertyKind::Safety);
     let liveness: Vec<Row> = of_kind(PropertyKind::Liveness);
+
     // Other invariants appear only in the tally, but a script's author wants to see each of theirs.
     let is_own = Script::of(&props.scenario).is_some() && safety.len() <= OWN_LISTED_MAX;
     let matters =
         |(view, _): &&Row| is_own || view.violation.is_some() || Some(view.index) == props.of_story;
     let is_long = !safety.iter().all(|row| matters(&row));
     let listed = safety.iter().filter(|row| *lists_all || matters(row));
+
     let toggle = {
         let lists_all = lists_all.clone();
         Callback::from(move |_: MouseEvent| lists_all.set(!*lists_all))
     };
+
     html! {
         <section
             class="properties" data-scroll="y" tabindex="0" aria-labelledby="properties-title"
@@ -147,6 +151,7 @@ fn row(props: &PropertiesProps, (property, check): Row) -> Html {
     let title = property.name.name(ui.lang);
     let anchor = props.glossary.and_then(|glossary| (glossary.anchor_of)(title, ui.lang));
     let (_, meaning) = name_and_meaning(ui.t(property.name));
+
     let is_goal = props.cluster.properties[property.index].property.kind == PropertyKind::Liveness;
     let mut fact = match check {
         // The mark says that a goal is reached, and the text why it is not.
@@ -166,6 +171,7 @@ fn row(props: &PropertiesProps, (property, check): Row) -> Html {
     {
         fact = text!(ui.lang, "{fact} ({})", "{fact}（{}）", sentences::since(since, ui.lang));
     }
+
     html! {
         <li class={classes!("inv", class)} key={property.index}>
             <span role="img" aria-label={ui.t(word)}>{ icon(check) }</span>
@@ -205,6 +211,7 @@ fn violation(props: &PropertiesProps, (property, check): Row, found: &ViolationV
     } else {
         ("broken", when)
     };
+
     html! {
         <>
             <span {class}>{ when }{ " " }</span>

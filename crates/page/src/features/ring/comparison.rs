@@ -26,6 +26,7 @@ pub fn comparison(ui: &UiContext, picture: &RingPicture, rows: &[ComparisonRow])
             </tr>
         }
     });
+
     html! {
         <div class="comparison" tabindex="0" role="region" aria-label={ui.t(words::COMPARISON)}>
             <table class="cmp">

@@ -39,11 +39,13 @@ pub struct Load<'a> {
 pub fn load(load: &Load) -> Html {
     let Load { ui, picture, .. } = *load;
     let scale = Scale::of(picture);
+
     let mut order: Vec<&MemberLook> = picture.members.iter().collect();
     let many = order.len() > ROWS_MAX;
     if many {
         sort_by_number(&mut order, |member| u128::from(u64::MAX - member.keys));
     }
+
     let unit = if scale.serves { words::KEYS_AND_SERVED } else { words::KEYS_OVER_MEAN };
     let left_out = if many { order.len() - FULLEST - EMPTIEST } else { 0 };
     let rows = order.iter().enumerate().filter(|(index, member)| {
@@ -51,6 +53,7 @@ pub fn load(load: &Load) -> Html {
         !many || outer || load.selected == Some(member.node)
     });
     let rows = rows.map(|(_, member)| row(load, &scale, member));
+
     html! {
         <section class="load" data-scroll="y" aria-labelledby="load-title">
             if load.is_own_view {
@@ -106,6 +109,7 @@ fn row(load: &Load, scale: &Scale, member: &MemberLook) -> Html {
     let ratio = scale.over_mean(member.keys);
     let over = scale.bound_permille.is_some_and(|bound| ratio > bound * u64::from(member.weight));
     let selected = load.selected == Some(node);
+
     let class = classes!(
         "bar",
         owner_class(node),
@@ -113,6 +117,7 @@ fn row(load: &Load, scale: &Scale, member: &MemberLook) -> Html {
         selected.then_some("sel"),
         over.then_some("over")
     );
+
     let weighing = load.tool == Tool::Weight && ui.editable;
     let send = ui.send.clone();
     let on_click = move |event: MouseEvent| {
@@ -121,6 +126,7 @@ fn row(load: &Load, scale: &Scale, member: &MemberLook) -> Html {
         let at = (event.detail() > 0).then_some(at);
         send.emit(Msg::Selection(SelectionMsg::NodeClicked { node, at }));
     };
+
     html! {
         <li key={node.0} {class}>
             <button
@@ -198,6 +204,7 @@ fn selected_card(load: &Load) -> Html {
     let Some(member) = picture.members.iter().find(|member| Some(member.node) == node) else {
         return Html::default();
     };
+
     let flows = picture.change.iter().flat_map(|change| &change.flows);
     let gained = flows.clone().filter(|(_, to, _)| *to == member.node);
     let gained = gained.map(|(from, _, keys)| {
@@ -207,6 +214,7 @@ fn selected_card(load: &Load) -> Html {
     let lost = lost.map(|(_, to, keys)| {
         fact(words::to(name(cluster, *to), ui.lang), ring_labels::grouped(*keys))
     });
+
     html! {
         <div class="card">
             <h3 aria-level="2">

@@ -44,6 +44,7 @@ pub fn place(
             }
         })
     };
+
     let nodes = offered.iter().map(|each| {
         html! {
             <option key={each.0} value={each.0.to_string()} selected={*each == node}>
@@ -51,6 +52,7 @@ pub fn place(
             </option>
         }
     });
+
     let member = picture.members.iter().find(|member| member.node == node);
     let weight = member.map_or(1, |member| member.weight);
     let entry = match act {
@@ -67,6 +69,7 @@ pub fn place(
             </label>
         },
     };
+
     html! {
         <form ref={form} onsubmit={submit} class="form">
             <label class="field">

@@ -37,10 +37,12 @@ pub fn palette(context: &RenderContext, outside: &[NodeId], picture: &RingPictur
     let shown = faults(&[Tool::Crash, Tool::Cut]);
     let others =
         [&[RESTART], &faults(&[Tool::Pause, Tool::Drop, Tool::Delay])[..], &MEMBER_TOOLS].concat();
+
     let node = picture.viewer;
     let put = Msg::DialogOpened { dialog: Dialog::RingRequest { act: RingAct::Put, node } };
     let cluster = RingMsg::Shown { ring: false }.into();
     let tool = model.selection.tool;
+
     let line = ToolLine {
         first: act(ui, Icon::Add, words::ADD_NODE, join(outside)),
         shown: &shown,
@@ -177,6 +179,7 @@ fn viewers(props: &BarProps) -> Html {
         let viewer = entered.parse().ok().map(NodeId);
         Some(Msg::Ring(RingMsg::ViewerPicked { viewer }))
     });
+
     let mut offered: Vec<NodeId> = picture.members.iter().map(|member| member.node).collect();
     if let (Some(viewer), Err(place)) = (viewer, offered.binary_search(&picture.viewer)) {
         // The current viewer may have left, or not have joined in its own view yet.
@@ -188,6 +191,7 @@ fn viewers(props: &BarProps) -> Html {
         let chosen = *viewer == Some(node);
         html! { <option value={node.0.to_string()} selected={chosen}>{ label }</option> }
     });
+
     let any = words::any_member(name(cluster, picture.viewer), ui.lang);
     html! {
         <>

@@ -34,6 +34,7 @@ pub fn is_shown(context: &RenderContext) -> bool {
 pub fn drawing(context: &RenderContext, nodes: Html) -> Html {
     let RenderContext { ui, model, run, derived, callbacks, .. } = *context;
     let (Some(source), true) = (&derived.ring.source, is_shown(context)) else { return nodes };
+
     let is_alone = model.layer() == Layer::Full && model.runs.len() == 1;
     let is_grid = run.shows_grid() && !model.grid.shows_graph;
     let contents = Contents {
@@ -42,6 +43,7 @@ pub fn drawing(context: &RenderContext, nodes: Html) -> Html {
         has_field: is_alone && !model.hidden().has(Sign::Tools),
         has_slider: is_alone && model.has_tools() && source.view.has_points,
     };
+
     let key = model.ring.key.clone().unwrap_or_default();
     let is_phone = model.settings.layout == Layout::Narrow;
     let add_node = if is_phone && model.has_tools() {
@@ -49,6 +51,7 @@ pub fn drawing(context: &RenderContext, nodes: Html) -> Html {
     } else {
         None
     };
+
     let props = BoardProps {
         ring: RingProps {
             surface: ui.surface.clone(),

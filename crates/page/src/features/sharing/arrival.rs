@@ -35,6 +35,7 @@ pub fn open_intact(
     if let Some(protocol) = catalog::sandbox_protocol(link) {
         return open_built_in_sandbox(model, (protocol, link), deferred);
     }
+
     let payload = sealed_link(link).unwrap_or(link);
     let rest = &link[payload.len()..];
     let has_text = rest.starts_with(LINK_KEY) && rest.chars().all(is_of_links);
@@ -44,18 +45,22 @@ pub fn open_intact(
     if !is_built_in || !(rest.is_empty() || has_text) {
         return None;
     }
+
     if let Some(file) = catalog::chunks::chunk_of(name) {
         return Some(Err(file));
     }
+
     let Decoded { scenario, provenance } =
         Reader { payload, protocols: &catalog::protocols() }.read().ok()?;
     if !scenario.compared_with.is_empty() || has_late_inputs(&scenario) {
         return None;
     }
     let side = catalog::open_deferring(&scenario, deferred).ok()?;
+
     choose_pace(model, has_senders_story(&scenario));
     let is_answered = answer::opens_at_answer(model, &scenario);
     let cmds = show_fresh(model, &scenario, vec![side], provenance);
+
     if is_answered {
         answer::open_at_answer(model);
     }

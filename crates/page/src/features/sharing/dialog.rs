@@ -96,6 +96,7 @@ fn use_share(props: &ShareProps) -> Html {
     let way = use_state(|| Way::Link);
     let here = use_state(|| props.time > Time::ZERO && !props.has_own_notes && !props.is_at_answer);
     let start = here.then(|| props.time);
+
     let flip = {
         let here = here.clone();
         Callback::from(move |_: Event| here.set(!*here))
@@ -107,6 +108,7 @@ fn use_share(props: &ShareProps) -> Html {
             { format!(" ({}{})", props.time, props.unit.suffix()) }
         </label>
     };
+
     let tabs = WAYS.map(|(of, label)| {
         let picked = way.clone();
         html! {
@@ -118,12 +120,14 @@ fn use_share(props: &ShareProps) -> Html {
             </button>
         }
     });
+
     let (name, content) = match *way {
         Way::Link => (words::LINK, link_tab(props, start, start_box)),
         Way::Embed => (words::EMBED, embed_tab(props, start, start_box)),
         Way::Image => (words::IMAGE, image_tab(props, link(props, start).ok().as_deref())),
     };
     let holds_file = props.imported && props.of_test.is_none() && props.payload.is_ok();
+
     html! {
         <div class="share">
             { for props.is_outdated.then(|| warning(ui, words::OUTDATED)) }
@@ -166,6 +170,7 @@ fn link_tab(props: &ShareProps, start: Option<Time>, start_box: Html) -> Html {
         }
         _ => copyable(&field, link),
     };
+
     let link = match link(props, start) {
         Err(why) => html! { <>{ reason(ui.localized(why)) }{ for props.of_test.clone() }</> },
         Ok(link) => html! {
@@ -180,6 +185,7 @@ fn link_tab(props: &ShareProps, start: Option<Time>, start_box: Html) -> Html {
             </>
         },
     };
+
     html! {
         <>
             { link }

@@ -248,6 +248,7 @@ fn picture(model: &mut Model, of: FigureKind, png: bool, drawings: Drawings) -> 
         Err(why) => return fail(model, why, None, ""),
     };
     let Some(run) = model.run() else { return Vec::new() };
+
     let (lang, story, scenario) = (model.settings.lang, &model.story, run.edited());
     let runs =
         if of == FigureKind::Spacetime { &model.runs[..] } else { std::slice::from_ref(run) };
@@ -256,6 +257,7 @@ fn picture(model: &mut Model, of: FigureKind, png: bool, drawings: Drawings) -> 
         player: &***player,
         scenario: run.whole.is_some().then_some(&*run.scenario),
     });
+
     let is_asked = of != FigureKind::Spacetime && run.playhead.time > Time::ZERO;
     let end = resting_time(scenario, &story.narration, story.has_ending_note).min(run.simulated);
     let still = Still {
@@ -271,6 +273,7 @@ fn picture(model: &mut Model, of: FigureKind, png: bool, drawings: Drawings) -> 
         is_asked,
         grid: model.grid_choice(run),
     };
+
     let options = Options {
         view: Some(View::Run(of)),
         show: Hideable::ALL.into_iter().filter(|it| model.lanes.shown.contains(*it)).collect(),
@@ -280,6 +283,7 @@ fn picture(model: &mut Model, of: FigureKind, png: bool, drawings: Drawings) -> 
         ..Options::default()
     };
     let Some(Picture { svg, .. }) = still.draw(&options, drawings) else { return Vec::new() };
+
     let name = |extension| format!("{}-{}.{extension}", file_stem(model, run), of.name());
     if png {
         return vec![Cmd::DownloadPixels { name: name("png"), svg, payload }];

@@ -92,6 +92,7 @@ fn wait_at_end(model: &mut Model) {
 pub fn follow(model: &mut Model) {
     let Some(at) = model.run().map(|run| run.playhead) else { return };
     let story = &model.story;
+
     let is_left = match story.answer_stage {
         AnswerStage::Away => return,
         AnswerStage::Awaited(time) => at.time != time || model.playback.seek_target > Some(time),
@@ -102,6 +103,7 @@ pub fn follow(model: &mut Model) {
         model.story.answer_stage = AnswerStage::Away;
         return;
     }
+
     let AnswerStage::Awaited(time) = story.answer_stage else { return };
     if model.run().is_some_and(|run| run.until() != time) {
         wait_at_end(model);
@@ -109,6 +111,7 @@ pub fn follow(model: &mut Model) {
     if !is_explained {
         return;
     }
+
     match (model.story.answer.clone(), model.run().map(|run| run.moment(run.until()))) {
         (Some(answer), Some(end)) => {
             show_at(model, answer.violation.unwrap_or(end));

@@ -19,6 +19,7 @@ use crate::ui::strings;
 
 pub fn band(context: &RenderContext) -> Html {
     let RenderContext { ui, model, .. } = *context;
+
     if model.story.writing.is_some() {
         return context.editing(|views| views.note_form);
     }
@@ -34,6 +35,7 @@ pub fn band(context: &RenderContext) -> Html {
     if model.story.is_at_answer() {
         return context.editing(|views| views.answer_band);
     }
+
     // A phone has room for either the transport or the way from note to note.
     let is_phone = model.settings.layout == Layout::Narrow;
     let has_navigation = if is_phone { model.story.waits_at_notes } else { model.has_notes() };
@@ -43,6 +45,7 @@ pub fn band(context: &RenderContext) -> Html {
     let is_broken = model.story.is_at_intended_violation();
     let hidden = model.hidden();
     let has_tools = !hidden.has(Sign::Tools);
+
     html! {
         <section
             class={classes!("told-note", is_broken.then_some("broken"))}
@@ -112,8 +115,10 @@ fn words_of_band(context: &RenderContext) -> Html {
         Some(ring) if ring.has_points => ui.t(words::RING_HINT),
         _ => ui.t(words::SANDBOX_HINT),
     };
+
     let note = model.story.shown_note();
     let is_over = model.is_story_over();
+
     html! {
         if let Some((_, text)) = &model.story.edit_note {
             <p data-scroll="y">{ marked(context, &context.named(text)) }</p>
@@ -158,6 +163,7 @@ fn navigation(context: &RenderContext) -> Html {
     if model.story.notes().is_empty() {
         return Html::default();
     }
+
     let button = |icon, label, msg: PlaybackMsg| {
         html! {
             <button
@@ -173,6 +179,7 @@ fn navigation(context: &RenderContext) -> Html {
     } else {
         (Icon::Play, strings::PLAY)
     };
+
     let has_previous = context.run.playhead.time > Time::ZERO || model.story.note > Some(0);
     let is_started = !model.is_story_unstarted();
     let (class, onward) = match prediction::offered(model) {
@@ -184,6 +191,7 @@ fn navigation(context: &RenderContext) -> Html {
         None => ("primary next", words::START),
     };
     let is_over = model.is_story_over() || model.lesson().is_some() && model.is_at_last_note();
+
     html! {
         <div class="way">
             <div class="nav">

@@ -17,11 +17,13 @@ pub fn challenge(context: &RenderContext) -> Html {
     let Some((entry, challenge)) = catalog::challenge_of(run.edited()) else {
         return Html::default();
     };
+
     let property = run.cluster.index_of(challenge.property);
     let mut violations = context.derived.violations.iter();
     let broken = violations.find(|violation| Some(violation.property) == property);
     let status = judge(challenge, &(entry.make)(), run.edited(), broken.is_some());
     let is_answer = catalog::is_answer(entry, run.edited());
+
     let (class, word) = match status {
         ChallengeStatus::OtherRules => ("other", explorer::strings::OTHER_RULES),
         ChallengeStatus::TooMuch => ("other", explorer::strings::TOO_MUCH),
@@ -30,12 +32,14 @@ pub fn challenge(context: &RenderContext) -> Html {
         ChallengeStatus::Met => ("met", explorer::strings::MET),
     };
     let done = if status == ChallengeStatus::Met { broken } else { None };
+
     let next = if done.is_some() && !is_answer {
         next_challenge(entry.id, &model.gallery.seen)
     } else {
         None
     };
     let name = property.map(|index| ui.t(run.cluster.properties[index].text));
+
     html! {
         <section class={classes!("challenge", class)} aria-labelledby="challenge-title">
             <h2 id="challenge-title">{ ui.t(explorer::strings::CHALLENGE) }</h2>

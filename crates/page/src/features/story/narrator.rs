@@ -47,11 +47,13 @@ pub fn sync(
 ) -> Vec<Cmd> {
     let begun = in_progress.take().filter(|narrator| narrator.generation == model.generation);
     let mut cmds = run_length::follow(model);
+
     if explain.is_some() && begun.is_none() && model.story.is_unexplained {
         model.story.told = None;
     }
     note_edit(model);
     let Some(run) = model.run() else { return cmds };
+
     if model.story.told != Some(model.generation) && model.finished() {
         let mut begun = match begun {
             Some(begun) => begun,
@@ -75,17 +77,20 @@ pub fn sync(
     }
     answer::follow(model);
     rest::follow(model);
+
     let Some(at) = model.run().map(|run| run.playhead) else { return cmds };
     pace::follow(model);
     follow_note(model, at);
     model.story.hides_violation = model.hidden().has(Sign::Marks);
     update::follow_violation(model, at);
     model.story.approach = approach::at(model, at);
+
     let StoryState { waits_at_notes, told, note, violation, pointed, .. } = model.story;
     let (is_on_way, shown) = (model.story.approach.is_some(), model.story.shown());
     let lang = model.settings.lang;
     let key = LitKey { waits_at_notes, told, note, is_on_way, shown, violation, pointed, lang };
     let is_new = model.story.lit_for != Some(key);
+
     if model.story.lit_for.is_none_or(|old| (old.told, old.note) != (told, note)) {
         announce_note(model, at);
     }
@@ -93,6 +98,7 @@ pub fn sync(
         follow_side(model);
     }
     aim::follow(model);
+
     if is_new {
         let (nodes, messages) = lit(model);
         model.story.named = Rc::new(nodes);
@@ -102,6 +108,7 @@ pub fn sync(
     if is_new || model.story.pictures.as_ref().is_none_or(|(of, _)| *of != at) {
         model.story.pictures = note_picture::of_sides(model).map(|pictures| (at, pictures));
     }
+
     cmds.extend(update::remember(model));
     cmds
 }
@@ -144,6 +151,7 @@ fn take_in(model: &mut Model, told: Told) {
         explanation,
         answer,
     } = told;
+
     let Some(run) = model.run() else { return };
     let (facts, is_told_by_timeline) = (facts(run), is_told_by_timeline(run.edited()));
     let is_found = run.edited().story.is_found();
@@ -151,10 +159,12 @@ fn take_in(model: &mut Model, told: Told) {
     let is_open = is_experiment_open(run.edited());
     let is_made = is_experiment_made(run.edited());
     let tag = tag(run, &narration, &switched);
+
     let mut scenes = Vec::new();
     for (side, shown) in model.runs.iter().enumerate() {
         scenes.push(scenes_on_side(&narration, run.edited(), side, &**shown.player.borrow()));
     }
+
     // An explanation that arrives late must not interrupt the reader.
     let is_retold = model.story.highlights_of == Some(model.generation) && model.is_authors_run();
     if !is_retold || model.story.narration.notes != narration.notes {
@@ -162,6 +172,7 @@ fn take_in(model: &mut Model, told: Told) {
         model.story.reading = None;
         model.story.approach = None;
     }
+
     model.story.scenes = Rc::new(scenes);
     model.story.facts = facts;
     model.story.is_told_by_timeline = is_told_by_timeline;
@@ -174,6 +185,7 @@ fn take_in(model: &mut Model, told: Told) {
     model.story.switched = Rc::new(switched);
     model.story.is_experiment_open = is_open;
     model.story.is_experiment_made = is_made;
+
     model.story.figure_stops = Rc::new(figure_notes::stops(&narration));
     model.story.narration = Rc::new(narration);
     model.story.schedule = Rc::new(schedule);
@@ -183,6 +195,7 @@ fn take_in(model: &mut Model, told: Told) {
     model.story.endings = Rc::new(endings);
     model.story.has_ending_note = has_ending_note;
     model.story.explanation = explanation;
+
     answer::take_in(model, answer);
     model.story.edit_note = None;
 }
@@ -239,12 +252,14 @@ pub(crate) fn remember_pace(model: &Model) -> Vec<Cmd> {
 fn lit(model: &Model) -> (Vec<NodeId>, Vec<MessageView>) {
     let story = &model.story;
     let Some(run) = model.run() else { return Default::default() };
+
     if !story.waits_at_notes && story.pointed.is_none() {
         return Default::default();
     }
     if (story.is_at_answer() || story.is_note_faded()) && story.pointed.is_none() {
         return Default::default();
     }
+
     let text = text_in_band(story);
     let plain = with_ids(text.get(model.settings.lang), &**run.player.borrow());
     let mut nodes = named_nodes(&plain, &run.cluster);
@@ -258,6 +273,7 @@ fn lit(model: &Model) -> (Vec<NodeId>, Vec<MessageView>) {
         _ => Cast::of(&text.en, &run.cluster).kinds,
     };
     let cast = Cast { nodes: nodes.clone(), kinds };
+
     let at = match story.shown_note() {
         Some(note) if !story.shows_violation_band() => note.moment,
         _ => run.playhead,
@@ -265,6 +281,7 @@ fn lit(model: &Model) -> (Vec<NodeId>, Vec<MessageView>) {
     let before = story.notes().iter().map(|note| note.moment).rfind(|moment| *moment < at);
     let from = before.unwrap_or_default();
     let told = told_messages(&**run.player.borrow(), &cast, from.min(at), at);
+
     if story.pointed.is_some() {
         nodes = told.iter().flat_map(|told| [told.name.from, told.name.to]).collect();
         nodes.sort_unstable();

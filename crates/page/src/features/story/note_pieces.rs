@@ -25,6 +25,7 @@ pub fn pieces(spans: Vec<Span>, mentions: &[Mention]) -> Vec<Piece> {
             marked.push((bytes, Piece::Span(span)));
         }
     }
+
     for Mention { bytes, anchor } in mentions {
         let overlaps = |other: &Range<usize>| other.start < bytes.end && bytes.start < other.end;
         let is_part = |other: &Range<usize>| {
@@ -37,6 +38,7 @@ pub fn pieces(spans: Vec<Span>, mentions: &[Mention]) -> Vec<Piece> {
             marked.insert(place, (bytes.clone(), term));
         }
     }
+
     let plain = |text: &str| {
         let span = Span { text: text.to_string(), names: Named::Nothing };
         (!text.is_empty()).then_some(Piece::Span(span))

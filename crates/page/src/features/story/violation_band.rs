@@ -34,10 +34,12 @@ pub fn violation(context: &RenderContext) -> Html {
 fn broken(context: &RenderContext, violation: &ViolationStory) -> Html {
     let ui = context.ui;
     let story = &context.model.story;
+
     let is_here = |note: &&Note| note.by_author && note.moment == violation.moment;
     let is_ending = story.is_at_ending() && !story.waits_at_notes && story.answer.is_none();
     let ending = if is_ending { story.note_now() } else { None };
     let note = ending.or_else(|| story.notes().iter().rfind(is_here));
+
     let shows_answer = story.shows_answer()
         && (story.is_at_answer() || !story.waits_at_notes)
         && !context.shows_question();
@@ -45,6 +47,7 @@ fn broken(context: &RenderContext, violation: &ViolationStory) -> Html {
     let kind =
         context.run.cluster.properties.get(violation.property).map(|known| known.property.kind);
     let is_liveness = kind == Some(PropertyKind::Liveness);
+
     html! {
         <section class="told-note broken" id={BAND} tabindex="-1" role="alert">
             <div class={shows_answer.then_some("answer-box")} data-scroll="y" tabindex="0">
@@ -106,15 +109,18 @@ pub fn why_and_fix(context: &RenderContext, violation: &ViolationStory) -> Html 
 fn explained(context: &RenderContext, violation: &ViolationStory, step: usize) -> Html {
     let ui = context.ui;
     let Some(reason) = violation.steps.get(step) else { return Html::default() };
+
     let (text, violated) = (context.named(&reason.text), context.named(&violation.headline));
     let text = text.as_str();
     let is_last = step + 1 == violation.steps.len();
+
     let headline = match (reason.is_rule_missed, is_last) {
         (true, _) => ui.t(words::RULE_MISSED),
         (false, true) => &violated,
         (false, false) => text,
     };
     let focus = (ui.clone(), (step == 0 || is_last).then_some(step));
+
     html! {
         <section
             class="told-note broken" id={BAND} tabindex="-1" aria-label={ui.t(words::WHY_IT_BROKE)}

@@ -45,6 +45,7 @@ pub fn tabs(context: &RenderContext) -> Html {
     let offered: Vec<_> = TABS.into_iter().filter(|(tab, _)| is_offered(context, *tab)).collect();
     let picked = offered.iter().find(|(tab, _)| *tab == model.panels.shown_tab());
     let Some(&(shown, name)) = picked.or(offered.first()) else { return Html::default() };
+
     let tabs = offered.iter().map(|&(tab, label)| {
         html! {
             <button
@@ -58,6 +59,7 @@ pub fn tabs(context: &RenderContext) -> Html {
             </button>
         }
     });
+
     html! {
         <>
             <div class="segmented details-bar" role="tablist" aria-label={ui.t(words::DETAILS)}>

@@ -25,8 +25,10 @@ fn page_class(model: &Model, shows_question: bool) -> Classes {
         Layer::Player => "player",
         Layer::Diagram => "diagram",
     };
+
     let is_page = model.layer() == Layer::Full && model.place == Place::Run;
     let is_one_run = is_page && model.runs.len() == 1 && !model.is_imported();
+
     classes!(
         "page",
         layout,
@@ -70,6 +72,7 @@ pub fn page(
         loaded,
     });
     let contexts: Vec<RenderContext> = contexts.collect();
+
     let body = match (contexts.get(model.side), model.layer()) {
         _ if model.place == Place::History => {
             loaded.imported_history.map_or_else(waiting, |page| page(ui, model))
@@ -98,6 +101,7 @@ pub fn page(
         },
         (None, _) => html! { <main class="empty">{ problem(ui, model, loaded) }</main> },
     };
+
     let shows_question = contexts.first().is_some_and(RenderContext::shows_question);
     html! {
         <div class={page_class(model, shows_question)}>
@@ -147,6 +151,7 @@ fn skeleton(context: &RenderContext, contexts: &[RenderContext]) -> Html {
     let model = context.model;
     let is_phone = model.settings.layout == Layout::Narrow;
     let picture = first_picture(context, contexts);
+
     html! {
         <>
             <header class="top" />

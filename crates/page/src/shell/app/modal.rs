@@ -51,6 +51,7 @@ pub fn dialog(
     drawings: Drawings,
 ) -> Html {
     let Some(dialog) = &model.dialog else { return Html::default() };
+
     // These need no run.
     if let Dialog::Trace = dialog {
         return framed(ui, model, intro::TITLE, Width::Normal, intro::intro(ui));
@@ -76,6 +77,7 @@ pub fn dialog(
         let body = share_experiment(ui, shown, model.copied, model.settings.shown_theme());
         return framed(ui, model, strings::SHARE_EXPERIMENT, Width::Wide, body);
     }
+
     let Some(run) = model.run() else { return Html::default() };
     match dialog {
         Dialog::Share => {
@@ -127,8 +129,10 @@ fn shared(
     let payload = link.and_then(|link| link.as_deref().ok());
     let is_name = payload.is_some_and(|payload| run.edited().base == Some(payload));
     let is_answered = model.text.is_written() || model.story.is_at_answer();
+
     let reading = model.text.current().and_then(|text| Reading::of(text));
     let printed = model.text.current().filter(|text| text.origin == Origin::Printed);
+
     share(ShareProps {
         axis: model.options.axis,
         is_outdated: editor::update::unlinked_text(model).or(model.text.unlinked()).is_some(),

@@ -23,6 +23,7 @@ pub fn page(context: &RenderContext, contexts: &[RenderContext]) -> Html {
     let RenderContext { ui, model, run, .. } = *context;
     let story = &model.story;
     let offered = sheets(context);
+
     // An example or an exercise is opened to be edited, and a shared script to be watched.
     let opened =
         model.edits.undo.first().map_or(run.edited(), |first| first.document.scenario.shared());
@@ -32,9 +33,11 @@ pub fn page(context: &RenderContext, contexts: &[RenderContext]) -> Html {
     let shows_plot = timeline_tab::shows_plot(context);
     let watched = if shows_plot { Sheet::Diagram } else { Sheet::Cluster };
     let first = if is_users { Sheet::Source } else { watched };
+
     let find = |wanted: Sheet| offered.iter().copied().find(|(sheet, _)| *sheet == wanted);
     let wanted = if model.panels.inspects { Some(Sheet::Details) } else { model.panels.sheet };
     let (shown, name) = find(wanted.unwrap_or(first)).unwrap_or((Sheet::Cluster, strings::PICTURE));
+
     let tabs = offered.iter().map(|&(sheet, label)| {
         html! {
             <button
@@ -48,6 +51,7 @@ pub fn page(context: &RenderContext, contexts: &[RenderContext]) -> Html {
             </button>
         }
     });
+
     let has_note = story.writing.is_some()
         || shown == Sheet::Edits
         || shown == Sheet::Cluster && !has_band_in_sheet(context)
@@ -56,6 +60,7 @@ pub fn page(context: &RenderContext, contexts: &[RenderContext]) -> Html {
     let plays_by_note = is_phone(context) && story.waits_at_notes && !story.notes().is_empty();
     let has_transport =
         !plays_by_note || story.is_presented || ![Sheet::Cluster, watched].contains(&shown);
+
     html! {
         <>
             <main class={classes!("run", (shown == Sheet::Edits).then_some("with-tools"))}>

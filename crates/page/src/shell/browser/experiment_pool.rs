@@ -121,6 +121,7 @@ impl Pool {
     fn schedule(&mut self) {
         let job = self.job();
         let is_wanted = |other: &SharedJob| job.as_ref().is_some_and(|job| Rc::ptr_eq(job, other));
+
         self.slots.retain(|slot| match &slot.state {
             SlotState::Busy { job, since_ms, .. } => {
                 is_wanted(job) || now() - since_ms < f64::from(GRACE_MS)
@@ -128,12 +129,14 @@ impl Pool {
             _ => true,
         });
         self.sliced.take_if(|run| !is_wanted(&run.job));
+
         let Some(job) = job.clone() else { return self.wind_down() };
         self.last_work_ms = now();
         self.start_workers();
         for slot in self.slots.iter_mut().filter(|slot| matches!(slot.state, SlotState::Idle)) {
             slot.feed(&job);
         }
+
         let busy = |slot: &Slot| match &slot.state {
             SlotState::Busy { job, .. } => Some(is_wanted(job)),
             _ => None,
@@ -141,6 +144,7 @@ impl Pool {
         if self.slots.iter().any(|slot| busy(slot) == Some(false)) {
             self.check_in(GRACE_MS);
         }
+
         // A script may take long to load and to check, so it gets no head start in the page.
         let has_worker = self.slots.iter().any(|slot| busy(slot) == Some(true));
         if has_worker || !self.has_no_workers && job.borrow().script().is_some() {

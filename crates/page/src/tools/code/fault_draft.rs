@@ -139,15 +139,18 @@ impl FaultDraft {
             }
             Target::Side | Target::Ring => &self.nodes,
         };
+
         let mut word = self.kind.name.to_string();
         for (index, node) in nodes.iter().enumerate() {
             word += &format!("{}n{node}", if index == 0 { ':' } else { '+' });
         }
+
         if let Some(Amount { min, max, .. }) = self.kind.amount {
             let amount =
                 self.amount.trim().parse().ok().filter(|value| (min..=max).contains(value));
             word += &format!(":{}", amount.ok_or(words::BAD_AMOUNT)?);
         }
+
         let time = |text: &str| text.trim().parse::<u64>().map_err(|_| words::BAD_INTERVAL);
         match (time(&self.from_ms)?, time(&self.until_ms)?) {
             (from_ms, _) if from_ms >= plan.end_ms => Err(words::TOO_LATE),

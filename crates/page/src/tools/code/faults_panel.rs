@@ -97,6 +97,7 @@ fn row(ListProps { ui, shown, is_editable, .. }: &ListProps, index: usize, fault
     let until_ms = fault.until_ms.min(shown.plan.end_ms).max(fault.from_ms);
     let time = Time(shown.trace.time_us(fault.from_ms).unwrap_or_default());
     let label = |act| sentences::act_on(ui.t(act), &text, ui.lang);
+
     html! {
         <li class="fault">
             <button
@@ -136,9 +137,11 @@ fn use_draft(props: &DraftProps) -> Html {
         platform.focus(KIND_ID);
         move || platform.focus(ADD_ID)
     });
+
     let count = *node_count;
     let kinds = KINDS.iter().map(|kind| (kind.name.to_string(), ui.t(kind.label).to_string()));
     let set_kind = props.edit(move |draft, name| draft.set_kind(&name, count));
+
     html! {
         <form class="test-form card" onsubmit={on_submit(ui, CodeMsg::FaultSubmitted)}>
             <div class="fields">

@@ -125,14 +125,17 @@ impl Form {
             Some(each) => parse_integer(each).map(|each: u16| each.saturating_mul(node_count)),
             None => parse_integer(text),
         };
+
         // As in Maelstrom, this is a set: the order must not change the run.
         let nemeses: Vec<Nemesis> = self.read(NEMESIS, names)?.unwrap_or_default();
         let nemeses =
             Nemesis::ALL.iter().copied().filter(|nemesis| nemeses.contains(nemesis)).collect();
+
         let scaled = |flag, or| Ok(self.read(flag, thousandths)?.unwrap_or(or));
         let count = |flag, or| Ok(self.read(flag, parse_integer)?.unwrap_or(or));
         let distribution = self.read("--latency-dist", name)?;
         let models = self.read("--consistency-models", names)?;
+
         Ok(Options {
             workload: default.workload,
             node_count,
@@ -210,6 +213,7 @@ fn read_command(command: &str) -> Result<(Form, Vec<String>), LocalizedText> {
     let mut program = all.iter().take_while(|word| !word.starts_with('-'));
     let start = program.position(|word| word == "test").map_or(0, |at| at + 1);
     let mut rest = all[start..].iter();
+
     let mut form = Form::default();
     let mut ignored = Vec::new();
     while let Some(word) = rest.next() {
@@ -233,6 +237,7 @@ fn read_command(command: &str) -> Result<(Form, Vec<String>), LocalizedText> {
             }
         }
     }
+
     Ok((form, ignored))
 }
 

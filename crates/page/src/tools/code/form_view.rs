@@ -86,8 +86,10 @@ fn use_form(props: &FormProps) -> Html {
             platform.focus(&id(WORKLOAD));
         }
     });
+
     let fields = Fields { ui, form };
     let clients = if form.text(WORKLOAD) == Workload::LinKv.name() { "2n" } else { "1n" };
+
     html! {
         <form class="test-form" onsubmit={on_submit(ui, CodeMsg::OptionsSubmitted)}>
             <fieldset disabled={!is_editable}>
@@ -178,6 +180,7 @@ impl Fields<'_> {
         let chosen = if text == empty { "" } else { text };
         let names = values.iter().map(ToString::to_string).filter(|name| name != empty);
         let mut names: Vec<String> = [String::new()].into_iter().chain(names).collect();
+
         // A command may have given a list, or a name with a typo.
         let place = names.iter().position(|name| name == chosen).unwrap_or_else(|| {
             names.push(chosen.into());
@@ -187,6 +190,7 @@ impl Fields<'_> {
             let shown = if name.is_empty() { empty } else { name };
             html! { <option value={name.clone()} selected={name == chosen}>{ shown }</option> }
         });
+
         let mistake = self.mistake_id(flag);
         let pick = move |text| Some(CodeMsg::OptionTyped { flag, text }.into());
         let control = html! {

@@ -46,6 +46,7 @@ pub fn apply(plan: &mut Plan, act: &Act, at_ms: u64) -> Result<u64, StaticText> 
     if let Act::ChangeSide(node) = act {
         return change_side(plan, *node, at_ms);
     }
+
     let Act::Begin(kind) = act else {
         let ended = plan
             .faults
@@ -58,6 +59,7 @@ pub fn apply(plan: &mut Plan, act: &Act, at_ms: u64) -> Result<u64, StaticText> 
         });
         return ends.max().ok_or(words::NOTHING_TO_HEAL);
     };
+
     let kind = restrict_to_servers(kind, plan.options.node_count)?;
     let is_cumulative = matches!(kind, FaultKind::ClockJump(..));
     if !is_cumulative
@@ -65,6 +67,7 @@ pub fn apply(plan: &mut Plan, act: &Act, at_ms: u64) -> Result<u64, StaticText> 
     {
         return Err(words::IN_EFFECT);
     }
+
     let until_ms = if matches!(kind, FaultKind::DiskLoss(_)) { at_ms + 1 } else { plan.end_ms };
     insert(plan, Fault { kind, from_ms: at_ms, until_ms });
     Ok(at_ms)

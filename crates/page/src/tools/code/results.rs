@@ -34,10 +34,12 @@ pub fn results(context: &RenderContext) -> Html {
     let RenderContext { ui, model, .. } = *context;
     let Some(state) = State::of(model) else { return Html::default() };
     let Some(shown) = &state.shown else { return Html::default() };
+
     let props = || ShownProps { ui: ui.clone(), shown: shown.clone() };
     let program = &shown.job.program;
     // A phone has the heading of the page elsewhere.
     let heading = if model.settings.layout == Layout::Narrow { "h2" } else { "h1" };
+
     html! {
         <section class="test" aria-labelledby="test-title">
             { styles() }
@@ -99,6 +101,7 @@ fn verdict(props: &ShownProps) -> Html {
             (Check::NotChecked(StaticText::default()), html! { <p lang="en">{ reason }</p> })
         }
     };
+
     html! {
         <>
             if let Some(note) = &shown.note {

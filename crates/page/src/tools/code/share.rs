@@ -110,10 +110,12 @@ fn deliver(state: &mut State) -> Vec<Cmd> {
 pub fn section(ui: &UiContext, model: &Model) -> Html {
     let Some(state) = State::of(model) else { return Html::default() };
     let Some(shown) = &state.shown else { return Html::default() };
+
     let sharing = &state.sharing;
     let job = shortest_job(shown);
     let is_repeatable = job.program.is_repeatable();
     let command = command_line(&job.program, &job.options, job.seed, job.plan.as_deref());
+
     let hint = if sharing.is_recording {
         words::RECORDING
     } else if !sharing.links_recording {
@@ -125,6 +127,7 @@ pub fn section(ui: &UiContext, model: &Model) -> Html {
     };
     let field =
         Copyable { ui, label: words::COMMAND, what: Copied::Test, rows: 2, copied: model.copied };
+
     html! {
         <fieldset class="test-share">
             <legend>{ ui.t(words::TEST) }</legend>

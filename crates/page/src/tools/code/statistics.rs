@@ -13,6 +13,7 @@ pub fn statistics(ShownProps { ui, shown }: &ShownProps) -> Html {
     let report = &shown.trace.report;
     let figures = &report.statistics;
     let total = report.statistics.operations.total();
+
     let row = |label: StaticText, value: String| {
         html! { <tr><th scope="row">{ ui.t(label) }</th><td>{ value }</td></tr> }
     };
@@ -30,11 +31,13 @@ pub fn statistics(ShownProps { ui, shown }: &ShownProps) -> Html {
             </table>
         }
     };
+
     // As on the command line, availability rounds down, so that 100% means every operation.
     // Messages per operation round to nearest.
     let available = (figures.operations.ok * 10_000).checked_div(total);
     let per_operation = (figures.server_messages * 100 + total / 2).checked_div(total);
     let decimal = |hundredths: u64| format!("{}.{:02}", hundredths / 100, hundredths % 100);
+
     html! {
         <>
             <h2>{ ui.t(words::STATISTICS) }</h2>

@@ -44,10 +44,12 @@ fn list(props: &StderrProps) -> Html {
     let is_listed = |(_, of): &&(u32, u16)| node.is_none_or(|node| node == *of);
     let mut past = past.iter().rev().filter(is_listed);
     let mut future = future.iter().filter(is_listed);
+
     let mut rows: Vec<_> = past.by_ref().take(ROWS_AROUND).collect();
     rows.reverse();
     let happened = rows.len();
     rows.extend(future.by_ref().take(ROWS_AROUND));
+
     let items = rows.iter().zip(1..).map(|(entry, nth)| row(props, **entry, nth, happened));
     let page_button = |label, (event, _): &(u32, u16)| {
         let onclick = ui.on_click(PlaybackMsg::SoughtToEvent { event: *event });
@@ -55,6 +57,7 @@ fn list(props: &StderrProps) -> Html {
             <button type="button" class="quiet small" {onclick}>{ "… " }{ ui.t(label) }</button>
         }
     };
+
     html! {
         <section class="log test-stderr" aria-labelledby="stderr-title">
             { styles() }

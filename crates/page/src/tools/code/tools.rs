@@ -98,9 +98,11 @@ pub fn menu(context: &RenderContext) -> Html {
     let (Some(Menu::Actions { of, at }), Some(shown)) = (model.selection.menu, shown) else {
         return Html::default();
     };
+
     let now_ms = shown.trace.plan_ms(run.playhead.time.us());
     let present = shown.plan.faults.iter().filter(|fault| applies_at(fault, now_ms));
     let present: Vec<&FaultKind> = present.map(|fault| &fault.kind).collect();
+
     let (title, acts) = match of {
         Selection::Node(node) => {
             (format!("n{}", node.0), node_acts(node.0, &present, shown.plan.options.node_count))
@@ -120,6 +122,7 @@ pub fn menu(context: &RenderContext) -> Html {
         }
         Selection::Nothing | Selection::Event(_) => return Html::default(),
     };
+
     let props = MenuProps { ui: ui.clone(), title, acts, at };
     memo_with_hooks("test-menu".into(), |props, ctx| use_menu(props).run(ctx), props)
 }

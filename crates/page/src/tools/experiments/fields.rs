@@ -87,6 +87,7 @@ impl Fields<'_> {
         let Some(cluster) = &self.form.cluster else {
             return Html::default();
         };
+
         let remove =
             |row| ui.on_click(ExperimentMsg::Edited { field: field(row), text: String::new() });
         let rows = items.iter().take(OWN_ROWS_MAX).enumerate().map(|(row, item)| {
@@ -102,6 +103,7 @@ impl Fields<'_> {
                 </li>
             }
         });
+
         html! {
             <div class="own-rows">
                 <p class="hint">{ ui.t(words::IN_THE_SCENARIO) }</p>

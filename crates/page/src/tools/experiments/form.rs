@@ -95,6 +95,7 @@ impl Form {
     pub fn new(experiment: &ValidExperiment) -> Form {
         let player = catalog::open(&experiment.scenario).ok();
         let mut variables = variables(&experiment.scenario).unwrap_or_default();
+
         // Links need these keys, but they are no choice of a design.
         variables.retain(|it| ![CUTS.key, ME.key].contains(&it.key.as_str()));
         variables.retain(|Variable { key, kind, .. }| match (kind, &player) {
@@ -104,12 +105,14 @@ impl Form {
             }
             _ => true,
         });
+
         let id = StaticText::same(experiment.scenario.protocol);
         let sides = experiment.grid().sides.iter().zip(experiment.fixed());
         let other_sides = sides.skip(1).map(|(side, fixed)| {
             format!("{side}: {}", Vec::from_iter(fixed.iter().map(Fixed::label)).join(", "))
         });
         let cluster = player.as_ref().map(|it| experiment.named_cluster(it.cluster().clone()));
+
         Form {
             fixed: experiment.fixed()[0].clone(),
             other_sides: other_sides.collect(),
@@ -181,6 +184,7 @@ impl Form {
     fn set(&mut self, field: Field, text: &str) -> Result<(), StaticText> {
         let draft = &mut self.draft;
         let until_ms = u32::try_from(draft.scenario.until.us() / 1_000).unwrap_or(NUMBER_MAX);
+
         match field {
             Field::Measure => draft.measure = Measure::from_key(text).unwrap_or(draft.measure),
             Field::Runs => draft.runs = number(text)?,

@@ -39,10 +39,13 @@ pub fn form(props: &FormProps) -> Html {
     let ui = &props.ui;
     let draft = &props.form.draft;
     let fields = Fields { ui, form: &props.form };
+
     let runs = fields.input(Field::Runs, ui.t(words::RUNS), grouped_by(draft.runs.into(), ','));
     let until = fields.input(Field::Duration, ui.t(words::DURATION), ms(draft.scenario.until));
+
     let keys: Vec<String> = draft.vary.iter().map(|vary| vary.key.clone()).collect();
     let varied = rows(&keys, AXES_MAX.min(keys.len() + 1), |row| vary(&fields, row));
+
     let aimed = props
         .form
         .draft
@@ -57,6 +60,7 @@ pub fn form(props: &FormProps) -> Html {
             { rows(&kinds, kinds.len() + 1, |row| fault(&fields, row)) }
         </>
     };
+
     html! {
         <div class="experiment-form">
             { fields.group(words::MEASURE, "measure", measure(&fields, props.statistic)) }
@@ -117,6 +121,7 @@ fn vary(fields: &Fields, row: usize) -> Html {
     let form = fields.form;
     let varied = form.draft.vary.get(row);
     let key = varied.map_or("", |vary| &vary.key);
+
     let offer = |key: &str, name: &str| (key.to_string(), name.to_string());
     let offers =
         form.variables.iter().map(|variable| offer(&variable.key, ui.localized(&variable.title)));
@@ -127,6 +132,7 @@ fn vary(fields: &Fields, row: usize) -> Html {
         _ => (words::SECOND_PARAMETER, words::NO_SECOND_PARAMETER),
     };
     let offers = fields.or_none(none, offers.chain(foreign));
+
     let values = |Vary { key, values }: &Vary| {
         let kind = form.variable(key).map(|variable| &variable.kind);
         let label = words::values_of(key, kind == Some(&VariableKind::Loss), ui.lang);
@@ -137,6 +143,7 @@ fn vary(fields: &Fields, row: usize) -> Html {
             </label>
         }
     };
+
     html! {
         <>
             { fields.select(Field::Variable(row), ui.t(label), offers, key) }

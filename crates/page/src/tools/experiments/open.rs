@@ -104,6 +104,7 @@ pub fn visit(model: &mut Model, experiment: ValidExperiment) -> Vec<Cmd> {
 /// a new one. `written` is the link that repeats the run's text, if somebody wrote one.
 pub fn enter(model: &mut Model, written: Option<String>) -> Vec<Cmd> {
     let Some(whole) = model.run().and_then(|run| run.whole.clone()) else { return Vec::new() };
+
     let state = State::of(model);
     let is_unchanged = |state: &&State| {
         // “crash leader” and “crash S3” may give the same run, but not the same experiment.
@@ -117,6 +118,7 @@ pub fn enter(model: &mut Model, written: Option<String>) -> Vec<Cmd> {
         }
         return visit_from(model, state.experiment(), model.document());
     }
+
     let story = whole.base.and_then(catalog::experiment_story);
     let story = story.filter(|story| catalog::built_in(story.story).as_ref() == Some(&whole));
     let edited =
@@ -132,6 +134,7 @@ pub fn enter(model: &mut Model, written: Option<String>) -> Vec<Cmd> {
         Ok(experiment) => experiment,
         Err(error) => return refuse(model, &error.message()),
     };
+
     let cmds = visit_from(model, experiment, if story.is_none() { model.document() } else { None });
     if let Some(state) = State::of_mut(model) {
         state.written = written;

@@ -111,6 +111,7 @@ fn top(ui: &UiContext, model: &Model, state: &State) -> Html {
 fn columns(ui: &UiContext, model: &Model, state: &State) -> Html {
     let is_wide = model.settings.layout == Layout::Wide;
     let props = FormProps { ui: ui.clone(), form: state.form.clone(), statistic: state.statistic };
+
     let setup = html! {
         <aside class="left" data-scroll="y" aria-label={ui.t(words::SETUP)}>
             if is_wide {
@@ -121,6 +122,7 @@ fn columns(ui: &UiContext, model: &Model, state: &State) -> Html {
             { scenario(ui, state) }
         </aside>
     };
+
     let plots = html! {
         <div class={classes!("center", state.form.mistake.is_some().then_some("outdated"))}>
             if !is_wide {
@@ -136,6 +138,7 @@ fn columns(ui: &UiContext, model: &Model, state: &State) -> Html {
             { summary(ui, state) }
         </aside>
     };
+
     html! {
         <main>
             if is_wide {
@@ -268,6 +271,7 @@ fn figure(ui: &UiContext, model: &Model, state: &State) -> Html {
     let job = state.job.borrow();
     let is_player = model.layer() == Layer::Player;
     let report = job.tuner.as_ref().and_then(Tuner::report);
+
     let body = html! {
         <>
             <h1 class="hidden">{ ui.localized(&model.experiments.shown.title) }</h1>
@@ -286,6 +290,7 @@ fn figure(ui: &UiContext, model: &Model, state: &State) -> Html {
             }
         </>
     };
+
     let controls = html! {
         <>
             if job.status == Status::Done {
@@ -298,6 +303,7 @@ fn figure(ui: &UiContext, model: &Model, state: &State) -> Html {
             { open_full(ui, model) }
         </>
     };
+
     let parts = FigureProps { ui: ui.clone(), body, controls };
     memo_with_hooks("measured".into(), |props, ctx| use_measured(props).run(ctx), parts)
 }

@@ -33,6 +33,7 @@ pub fn all_plots(ui: &UiContext, state: &State) -> Html {
             </div>
         }
     };
+
     let mut kinds = state.kinds();
     // A heat map has no use for the full width.
     if kinds.first() == Some(&PlotKind::HeatMap) {
@@ -40,6 +41,7 @@ pub fn all_plots(ui: &UiContext, state: &State) -> Html {
     }
     let mut plots = kinds.into_iter().map(saved);
     let first = plots.next();
+
     html! {
         <>
             <div id={FIRST_PLOT} class="plots" tabindex="-1">{ for first }</div>

@@ -123,18 +123,21 @@ impl State {
         if before == experiment {
             return;
         }
+
         self.earlier.push(self.job.clone());
         let known = self.earlier.iter().position(|job| job.borrow().experiment == experiment);
         self.job = match known {
             Some(index) => self.earlier.remove(index),
             None => Rc::new(RefCell::new(Job::new(experiment.clone(), &self.earlier))),
         };
+
         let rows = |jobs: &[SharedJob]| -> usize {
             jobs.iter().map(|job| job.borrow().sweep.table().len()).sum()
         };
         while self.earlier.len() > JOBS_MAX || rows(&self.earlier) > ROWS_KEPT_MAX {
             self.earlier.remove(0);
         }
+
         if (before.measure, &before.goal) != (experiment.measure, &experiment.goal) {
             self.statistic = statistic_of(&experiment);
         }

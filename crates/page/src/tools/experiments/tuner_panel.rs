@@ -80,6 +80,7 @@ fn constraint(fields: &Fields, row: usize, limit: Option<&Threshold>) -> Html {
     let none = if limit.is_some() { words::NONE } else { words::ADD_CONSTRAINT };
     let measures = fields.or_none(none, measure_offers(fields));
     let key = limit.map_or("", |limit| limit.measure.key());
+
     let details = |Threshold { statistic, measure, relation, bound }: &Threshold| {
         let statistics = statistic_offers(ui, *measure, *statistic);
         let offer =
@@ -97,6 +98,7 @@ fn constraint(fields: &Fields, row: usize, limit: Option<&Threshold>) -> Html {
             </div>
         }
     };
+
     html! {
         <>
             { fields.select(Field::Constraint(row), &label(words::CONSTRAINT), measures, key) }

@@ -25,8 +25,10 @@ pub fn update(
             None => open::enter(model, None),
         });
     }
+
     let is_shown = model.place == Place::Experiment;
     let Some(state) = State::of_mut(model) else { return Ok(Vec::new()) };
+
     match msg {
         ExperimentMsg::Returned => {
             let experiment = state.experiment();
@@ -70,6 +72,7 @@ pub fn update(
         ExperimentMsg::PlotPicked { kind } => state.kind = Some(kind),
         ExperimentMsg::RunSelected { mark } => state.selected = Some(mark),
     }
+
     let mut cmds = vec![Cmd::RunExperiment];
     if state.job.borrow().status == Status::Done && std::mem::take(&mut state.saves_table) {
         cmds.extend(save::table(state));

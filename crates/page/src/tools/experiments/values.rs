@@ -60,6 +60,7 @@ pub fn suggested(variable: &Variable) -> Vec<String> {
         0..=COUNT_MAX => vec![present.saturating_sub(2), present, present + 2, present + 4],
         _ => vec![present / 4, present / 2, present, present.saturating_mul(2)],
     };
+
     let mut values: Vec<String> = match (&variable.kind, variable.present.parse::<u64>()) {
         (VariableKind::Loss, _) => LOSSES_PPM.iter().map(u32::to_string).collect(),
         (VariableKind::Latency, _) => {
@@ -86,6 +87,7 @@ pub fn suggested(variable: &Variable) -> Vec<String> {
         }
         (VariableKind::Constant(_), _) => vec![variable.present.clone()],
     };
+
     values.dedup();
     values
 }

@@ -52,6 +52,7 @@ fn use_explore(props: &ExploreProps) -> Html {
     let ui = &props.ui;
     let form = use_node_ref();
     let problem = use_state(|| None);
+
     let submit = {
         let form = form.clone();
         let ui = ui.clone();
@@ -65,9 +66,11 @@ fn use_explore(props: &ExploreProps) -> Html {
             }
         })
     };
+
     let search = props.task.as_ref().filter(|task| !words::tries_futures(task));
     // After a violation, the way to its run is the one thing to do.
     let has_found = search.is_some_and(Task::has_found);
+
     html! {
         <div class="explore">
             if let Some(task) = search {
@@ -199,6 +202,7 @@ fn fields(props: &ExploreProps) -> Html {
     let ui = &props.ui;
     let draft = &props.draft;
     let working = is_working(props);
+
     let FaultBudget { crashes, restarts, .. } = draft.budget.faults;
     let items = draft.budget.items();
     let budget = words::BUDGET_WORDS.iter().map(|words| {
@@ -210,6 +214,7 @@ fn fields(props: &ExploreProps) -> Html {
         };
         number(ui, words.key, words.label, text)
     });
+
     let Limits { states, megabytes, seconds } = draft.limits;
     let limits = [
         ("states", words::STATES, states),
@@ -217,6 +222,7 @@ fn fields(props: &ExploreProps) -> Html {
         ("seconds", words::SECONDS, seconds),
     ];
     let limits = limits.map(|(name, word, value)| number(ui, name, word, value.to_string()));
+
     let from = |value: &'static str, label: Html, checked: bool| {
         html! {
             <label class="check">
@@ -225,6 +231,7 @@ fn fields(props: &ExploreProps) -> Html {
         }
     };
     let here = html! { <>{ ui.t(words::FROM_HERE) }{ " " }{ sentences::ms(props.time) }</> };
+
     // A script without a goal has an unnamed placeholder property.
     let properties = props.cluster.properties.iter().enumerate();
     let properties = properties.filter(|(_, known)| !known.text.en.is_empty());
@@ -235,6 +242,7 @@ fn fields(props: &ExploreProps) -> Html {
             </option>
         }
     });
+
     html! {
         <>
             <label class="wanted">
@@ -310,6 +318,7 @@ fn card(props: &ExploreProps, task: &Task) -> Html {
     let report = &task.report;
     let class = if task.has_failed() { "reason" } else { class_of(task) };
     let rows = verdicts(ui, task, &Codes::of(&props.scenario, &props.cluster, ui.lang), false);
+
     html! {
         <section class={classes!("result", class)} aria-label={ui.t(words::TITLE)}>
             <p class="verdict" role="status">{ verdict(ui, task) }</p>
@@ -455,6 +464,7 @@ fn allow_more(props: &ExploreProps) -> Html {
             </button>
         }
     });
+
     html! {
         <div class="buttons more">
             <span>{ ui.t(words::ALLOW_MORE) }</span>

@@ -183,12 +183,14 @@ fn reported(model: &mut Model, report: Rc<SearchReport>) -> Vec<Cmd> {
     };
     task.report = report;
     let task = task.clone();
+
     if let SearchTask::Futures { .. } = task.request.task {
         show_strip(model, &task.report);
     }
     if let Some((draft, events)) = next_round(model, &task) {
         return search_link(model, draft, events, Some(task.request.payload.clone()));
     }
+
     if task.report.outcome.is_over() {
         model.notices.announcement = words::summary(&task, model.settings.lang);
         let is_seen = model.dialog == Some(Dialog::Explore);
@@ -242,10 +244,12 @@ fn open(model: &mut Model, payload: String, property: Option<usize>) -> Vec<Cmd>
     else {
         return Vec::new();
     };
+
     let is_script = model.run().and_then(Run::script).is_some();
     let last_note = found.story.notes.last().map_or(Time::ZERO, |note| note.at);
     let names = model.run().map(|run| run.player.borrow().names().clone()).unwrap_or_default();
     let found = found.with_names(&names, &catalog::protocols());
+
     let mut cmds = edits::update::commit(model, found);
     if cmds == [Cmd::ShowLink] {
         cmds.insert(0, Cmd::ShowPayload { payload, push: true });
@@ -253,10 +257,12 @@ fn open(model: &mut Model, payload: String, property: Option<usize>) -> Vec<Cmd>
     if !is_script {
         model.leave_draft();
     }
+
     // Keep the verdicts for a script, or if they link to other runs.
     let runs = task.report.check.properties.iter().filter(|result| result.run.is_some()).count();
     model.explorer.task = (is_script || runs > 1).then_some(task);
     model.dialog = None;
+
     if is_script && let Some(run) = model.run() {
         // A script has not been simulated yet, and its violation is to be shown.
         run.player.borrow_mut().advance(u32::MAX);

@@ -92,14 +92,17 @@ fn row(
         Verdict::Violated => Check::Violated,
         Verdict::Holds | Verdict::NotChecked(_) => Check::NotChecked(StaticText::default()),
     };
+
     let title = result.title.get(ui.lang);
     let (name, _) = name_and_meaning(title);
+
     let play = ui.t(match result.expectation {
         Expectation::Sometimes => words::PLAY_EXAMPLE,
         _ if explanation.longest_miss.is_some() => words::PLAY_LONGEST_MISS,
         _ => words::PLAY_COUNTEREXAMPLE,
     });
     let unplayable = result.run.as_ref().filter(|run| run.link.is_none() && !run.steps.is_empty());
+
     html! {
         <li key={position} class={class_and_word(check).0}>
             { icon(check) }

@@ -47,6 +47,7 @@ fn use_close_up(props: &CloseUpProps) -> Html {
     let element = use_node_ref();
     let (width, _) = use_size(&ui.surface, &element, (820.0, 300.0));
     let held = use_mut_ref(|| None::<(f64, Range<u64>)>);
+
     let axis = TimeAxis {
         span: view.span.clone(),
         left: LEFT,
@@ -58,6 +59,7 @@ fn use_close_up(props: &CloseUpProps) -> Html {
         let key = judged.keys.get(view.key);
         key.map(|key| draw(judged, key, view.proof(), view.operation, axis)).unwrap_or_default()
     });
+
     let zoom = Zoom { ui: ui.clone(), axis: axis.clone(), whole: view.judged.span() };
     let down = {
         let surface = ui.surface.clone();
@@ -70,6 +72,7 @@ fn use_close_up(props: &CloseUpProps) -> Html {
             }
         })
     };
+
     let moved = {
         let surface = ui.surface.clone();
         let element = element.clone();
@@ -84,8 +87,10 @@ fn use_close_up(props: &CloseUpProps) -> Html {
             }
         })
     };
+
     let up = Callback::from(move |_: PointerEvent| *held.borrow_mut() = None);
     let wheel = on_wheel(&zoom, &element);
+
     html! {
         <div class="spacetime drawing history-lanes">
             <div
@@ -118,6 +123,7 @@ fn on_wheel(zoom: &Zoom, element: &NodeRef) -> Callback<WheelEvent> {
 fn lanes(props: &CloseUpProps, picture: &CloseUpPicture, axis: &TimeAxis, width: f64) -> Html {
     let CloseUpProps { ui, view } = props;
     let height = picture.height;
+
     let font = Font::regular(12.0);
     let ticks = axis.ticks().into_iter().filter(|(x, text)| x + 3.0 + font.width(text) <= width);
     let ticks = ticks.map(|(x, text)| {
@@ -128,6 +134,7 @@ fn lanes(props: &CloseUpProps, picture: &CloseUpPicture, axis: &TimeAxis, width:
             </>
         }
     });
+
     let faults = marks(view.judged.faults(), axis).into_iter().map(|fault| {
         let FaultMark { from, to, label } = fault;
         html! {
@@ -142,6 +149,7 @@ fn lanes(props: &CloseUpProps, picture: &CloseUpPicture, axis: &TimeAxis, width:
             </>
         }
     });
+
     let others = words::other_clients(picture.lanes_in_one, ui.lang);
     html! {
         <svg width={px(width)} height={px(height)}>

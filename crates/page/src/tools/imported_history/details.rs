@@ -59,6 +59,7 @@ fn operation(ui: &UiContext, view: &View, at: usize) -> Html {
         html! { <div><dt>{ ui.t(name) }</dt><dd>{ value }</dd></div> }
     };
     let has_output = matches!(operation.end, End::Ok(_)) && operation.output != operation.input;
+
     html! {
         <>
             <h2>{ ui.t(words::OPERATION) }</h2>
@@ -135,6 +136,7 @@ fn proof_list(ui: &UiContext, view: &View, proof: &Proof, is_copied: bool) -> Ht
             </li>
         }
     });
+
     let lines = proof.operations.iter().map(|at| operations[*at].asked.line);
     // Lines can be copied only from a format with one event or operation per line.
     let has_lines = lines.clone().zip(lines.skip(1)).all(|(line, next)| line != next)
@@ -143,6 +145,7 @@ fn proof_list(ui: &UiContext, view: &View, proof: &Proof, is_copied: bool) -> Ht
             Some(Format::Events | Format::Log | Format::Operations)
         );
     let label = if is_copied { words::COPIED } else { words::COPY_TEST };
+
     html! {
         <>
             <h2>
@@ -172,6 +175,7 @@ fn lines(props: &LinesProps) -> Html {
     let LinesProps { ui, judged, picked } = props;
     let operation = &judged.history.operations[*picked];
     let place = answer(operation).unwrap_or(operation.asked);
+
     let rows = lines_around(judged, place.event, LINES).into_iter().map(|line: Line| {
         let is_picked = line.operation == *picked;
         let class = if is_picked && line.at.event == place.event {
@@ -193,6 +197,7 @@ fn lines(props: &LinesProps) -> Html {
             </li>
         }
     });
+
     html! {
         <>
             <h2>{ ui.t(words::LINES) }</h2>

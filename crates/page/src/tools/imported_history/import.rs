@@ -26,6 +26,7 @@ pub fn import(ui: &UiContext, failed: Option<(&Opened, &LocalizedText)>) -> Html
             </li>
         }
     });
+
     let formats = [
         (words::FORMAT_JEPSEN, "{:process 0, :type :invoke, :f :read, :value nil}"),
         (words::FORMAT_KNOSSOS, "INFO  jepsen.util - 0  :ok  :read  3"),
@@ -37,6 +38,7 @@ pub fn import(ui: &UiContext, failed: Option<(&Opened, &LocalizedText)>) -> Html
             <li>{ ui.t(name) }<code>{ line }</code></li>
         }
     });
+
     html! {
         <main class="history-import" data-scroll="y">
             <div>

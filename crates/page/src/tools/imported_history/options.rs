@@ -34,6 +34,7 @@ impl Opened {
         (self.choices, self.options, self.outcomes) = Default::default();
         let choices = &mut self.choices;
         let options = &mut self.options;
+
         for (name, text) in self.typed.iter().filter(|(_, text)| !text.is_empty()) {
             let pairs = || text.split([',', ' ']).filter(|pair| !pair.is_empty());
             match name.as_str() {

@@ -64,6 +64,7 @@ fn use_overview(props: &OverviewProps) -> Html {
     let element = use_node_ref();
     let (width, _) = use_size(&ui.surface, &element, (820.0, 300.0));
     let drag = use_mut_ref(|| None::<Drag>);
+
     let judged = &view.judged;
     let right = width - if width < NARROW { RIGHT_NARROW } else { RIGHT };
     let axis = TimeAxis {
@@ -78,6 +79,7 @@ fn use_overview(props: &OverviewProps) -> Html {
         // Memoised because the paths are long, and don't change while the frame moves.
         (keys, rows.iter().map(bars).collect::<Html>(), left_out)
     });
+
     let hold = |grip: Grip| {
         let surface = ui.surface.clone();
         let element = element.clone();
@@ -91,6 +93,7 @@ fn use_overview(props: &OverviewProps) -> Html {
             *drag.borrow_mut() = Some(Drag { grip, time, span: span.clone() });
         })
     };
+
     let moved = {
         let surface = ui.surface.clone();
         let element = element.clone();
@@ -109,6 +112,7 @@ fn use_overview(props: &OverviewProps) -> Html {
         let drag = drag.clone();
         Callback::from(move |_: PointerEvent| *drag.borrow_mut() = None)
     };
+
     let (keys, bars, left_out) = &*drawn;
     let is_wide = width >= NARROW;
     html! {
@@ -156,6 +160,7 @@ fn chart(
     let from = axis.x(view.span.start);
     let to = axis.x(view.span.end);
     let frame = Rect::new(from, HEAD - 2.0, (to - from).max(FRAME_MIN), height - HEAD);
+
     html! {
         <svg width={px(width)} height={px(height)} aria-hidden="true">
             { faults(view, axis, height) }
@@ -198,6 +203,7 @@ impl Drag {
 fn key(ui: &UiContext, view: &View, at: usize, has_count: bool) -> Html {
     let judged = &view.judged;
     let key = &judged.keys[at];
+
     let (class, sign) = match key.standing {
         Status::Holds => ("holds", "✓"),
         Status::NotDecided => ("unknown", "–"),
@@ -209,8 +215,10 @@ fn key(ui: &UiContext, view: &View, at: usize, has_count: bool) -> Html {
         (None, Status::NotDecided) => ui.t(words::NOT_DECIDED).to_string(),
         (None, _) => ui.t(words::THE_END).to_string(),
     };
+
     let name = key.name.as_ref().map(ToString::to_string).unwrap_or_default();
     let msg = Msg::ImportedHistory(HistoryMsg::KeyPicked { key: at });
+
     html! {
         <li>
             <button

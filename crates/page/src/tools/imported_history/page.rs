@@ -101,12 +101,14 @@ fn shown(ui: &UiContext, model: &Model, opened: &Opened, view: &View) -> Html {
             </section>
         </div>
     };
+
     let file = html! {
         <aside class="left foreign" data-scroll="y" aria-label={ui.t(words::HISTORY)}>
             { about(ui, opened, view) }
         </aside>
     };
     let picked = details(ui, model, view);
+
     html! {
         <main>
             if model.settings.layout == Layout::Wide {

@@ -36,8 +36,10 @@ fn chips(ui: &UiContext, view: &View) -> Html {
     let Some(levels) = &view.levels else {
         return html! { <><span class="hint">{ ui.t(words::STILL_JUDGED) }</span>{ cancel(ui) }</> };
     };
+
     let holds = |standing: &Status| *standing == Status::Holds;
     let best = levels.iter().position(|level| holds(&level.standing));
+
     let chips = levels.iter().enumerate().skip(1).map(|(at, level)| {
         let (class, sign) = match level.standing {
             Status::Holds => ("holds", "✓"),
@@ -80,9 +82,11 @@ pub fn heading(ui: &UiContext, view: &View) -> Html {
         None => view.judged.when(at),
     });
     let name = key.name.as_ref().map(ToString::to_string);
+
     let open = if key.standing == Status::NotDecided { view.judged.open_key(key) } else { None };
     let why = open.map(|open| view.judged.why(open));
     let (name, verdict) = words::of_key(name.as_deref(), until.as_deref(), why.as_ref(), ui.lang);
+
     let breaks = view.breaks();
     let step = |label, sign: &'static str, forward| {
         let msg = Msg::ImportedHistory(HistoryMsg::BreakStepped { forward });
@@ -95,6 +99,7 @@ pub fn heading(ui: &UiContext, view: &View) -> Html {
             </button>
         }
     };
+
     html! {
         <>
             <div class="of-key">

@@ -51,6 +51,7 @@ fn control(ui: &UiContext, label: StaticText, assumed: &Assumption, given: Optio
     let pick = ui.on_value(move |value| {
         Some(Msg::ImportedTrace(ImportedTraceMsg::SettingPicked { setting, value }))
     });
+
     let automatic = match given {
         Some(_) => ui.t(words::AUTOMATIC).to_string(),
         None => {
@@ -58,6 +59,7 @@ fn control(ui: &UiContext, label: StaticText, assumed: &Assumption, given: Optio
             format!("{value} ({})", ui.t(words::AUTOMATIC))
         }
     };
+
     // A link may hold a value that is not offered, such as two fields.
     let other = given.filter(|given| assumed.choices.iter().all(|choice| choice != given));
     let choices = assumed.choices.iter().map(String::as_str).chain(other).map(|choice| {
@@ -67,6 +69,7 @@ fn control(ui: &UiContext, label: StaticText, assumed: &Assumption, given: Optio
             </option>
         }
     });
+
     html! {
         <label class="field" key={setting.name()}>
             <span>{ ui.t(label) }</span>

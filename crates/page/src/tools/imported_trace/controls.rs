@@ -46,10 +46,12 @@ pub fn beside(ui: &UiContext, opened: &ImportedTrace) -> Html {
     if !is_log {
         return Html::default();
     }
+
     let pick = ui.on_value(|part| {
         let part = Some(part).filter(|part| !part.is_empty());
         Some(Msg::ImportedTrace(ImportedTraceMsg::PartCompared { part }))
     });
+
     let chosen = opened.source.beside.as_ref();
     let others = trace.parts.iter().enumerate().filter(|(at, _)| *at != trace.part);
     let options = others.map(|(_, part)| {
@@ -57,6 +59,7 @@ pub fn beside(ui: &UiContext, opened: &ImportedTrace) -> Html {
             <option value={part.clone()} selected={chosen == Some(part)}>{ part.clone() }</option>
         }
     });
+
     let outcome = if trace.first_difference.is_some() { words::DIFFERS } else { words::SAME };
     html! {
         <>
@@ -94,6 +97,7 @@ pub fn hosts(ui: &UiContext, opened: &ImportedTrace) -> Html {
     if all.len() < 2 {
         return Html::default();
     }
+
     let shown = opened.shown_hosts();
     let hidden = all.iter().filter(|host| !shown.contains(host));
     let rows = shown.iter().chain(hidden).enumerate().map(|(index, host)| {
@@ -122,6 +126,7 @@ pub fn hosts(ui: &UiContext, opened: &ImportedTrace) -> Html {
             </li>
         }
     });
+
     html! {
         <details>
             <summary>{ ui.t(words::HOSTS) }</summary>
@@ -138,8 +143,10 @@ pub fn rule(ui: &UiContext, opened: &ImportedTrace) -> Html {
     if opened.whole.origin != Origin::ShiViz && !is_one_lane {
         return Html::default();
     }
+
     let is_plain = opened.report.value(Setting::Format) == Some("plain");
     let rule = opened.source.rule.clone().unwrap_or_default();
+
     let typed = |change: fn(&mut Rule, String)| {
         let send = ui.send.clone();
         let platform = ui.platform.clone();
@@ -157,6 +164,7 @@ pub fn rule(ui: &UiContext, opened: &ImportedTrace) -> Html {
             send.emit(Msg::ImportedTrace(ImportedTraceMsg::RuleEntered));
         })
     };
+
     let field =
         |label: StaticText, name: &'static str, value: &str, typed: Callback<InputEvent>| {
             html! {
@@ -169,6 +177,7 @@ pub fn rule(ui: &UiContext, opened: &ImportedTrace) -> Html {
                 </label>
             }
         };
+
     let examples = words::RULE_EXAMPLES.into_iter().map(|expression| {
         let rule = Rule { expression: expression.to_string(), ..rule.clone() };
         let msg = Msg::ImportedTrace(ImportedTraceMsg::RuleTyped { rule });
@@ -180,6 +189,7 @@ pub fn rule(ui: &UiContext, opened: &ImportedTrace) -> Html {
             </li>
         }
     });
+
     html! {
         <details open={opened.source.rule.is_some() || is_plain}>
             <summary>{ ui.t(words::RULE) }</summary>

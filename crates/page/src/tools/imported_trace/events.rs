@@ -28,6 +28,7 @@ pub fn events(context: &RenderContext) -> Html {
     let RenderContext { ui, model, run, derived, .. } = *context;
     let Some(opened) = &model.imported_trace else { return Html::default() };
     let applied = run.playhead.applied;
+
     let rows = derived.log.rows.iter().map(|event| {
         let index = event.index;
         let props = RowProps {
@@ -42,6 +43,7 @@ pub fn events(context: &RenderContext) -> Html {
         };
         ui.draw_queue.draw(memo_in_list(index, row, props))
     });
+
     let hosts = &opened.shown.hosts;
     let host_chars = hosts.iter().map(|host| host.chars().count()).max().unwrap_or_default();
     // All rows get the same columns, and the diagram the height that its lanes need.
@@ -51,6 +53,7 @@ pub fn events(context: &RenderContext) -> Html {
         host_chars.min(HOST_CHARS_MAX),
         derived.log.rows.last().map_or(0, |event| time(opened, event).chars().count()),
     );
+
     html! {
         <div class="trace-events">
             <style>{ STYLES }</style>
@@ -97,9 +100,11 @@ fn row(props: &RowProps) -> Html {
         is_selected.then_some("sel"),
         props.is_found.then_some("found")
     );
+
     let mut lines = event.text.lines();
     let first: String = lines.next().unwrap_or_default().chars().take(ROW_CHARS_MAX).collect();
     let more = if *is_selected { 0 } else { lines.count() };
+
     let select = ui.on_click(SelectionMsg::EventClicked { event: event.index });
     html! {
         <li ref={frame.clone()} {class} aria-current={props.is_now.then_some("step")}>

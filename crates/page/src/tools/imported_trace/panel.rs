@@ -47,6 +47,7 @@ fn draw(props: &PanelProps) -> Html {
     let ui = &props.ui;
     let opened = &props.opened;
     let trace = &*opened.whole;
+
     let name = match opened.source.name.as_str() {
         "" => ui.t(words::untitled(trace.origin)),
         name => name,
@@ -54,6 +55,7 @@ fn draw(props: &PanelProps) -> Html {
     let mut notes = opened.report.warnings(trace);
     // The button says it.
     notes.retain(|note| note.kind != "peers_in_text");
+
     html! {
         <section class="foreign" aria-labelledby="foreign-title">
             <p class="kind">{ ui.t(words::TRACE) }</p>
@@ -149,6 +151,7 @@ fn search(ui: &UiContext, opened: &ImportedTrace) -> Html {
             send.emit(Msg::ImportedTrace(ImportedTraceMsg::Stepped { forward: true }));
         })
     };
+
     let looks = !search.query.trim().is_empty();
     let step = |label: StaticText, sign: &'static str, forward: bool| {
         html! {
@@ -162,6 +165,7 @@ fn search(ui: &UiContext, opened: &ImportedTrace) -> Html {
         }
     };
     let switch = ui.on_value(|_| Some(Msg::ImportedTrace(ImportedTraceMsg::OnlySwitched)));
+
     html! {
         <form class="search" role="search" onsubmit={entered}>
             <label class="field">

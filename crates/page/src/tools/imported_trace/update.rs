@@ -55,12 +55,15 @@ fn begin(model: &mut Model, linked: TraceLink, read: Read) -> Vec<Cmd> {
         is_from_link: false,
         is_in_address: false,
     };
+
     run_search(&mut opened);
     let first = first_moment(&opened.shown);
     let difference = opened.shown.first_difference;
+
     show_runs(model, vec![run(&opened)], Time::ZERO);
     model.imported_trace = Some(opened);
     model.panels.timeline_view = TimelineView::Diagram;
+
     let has_start = model.options.start.is_some();
     let cmds = reset_session(model, None);
     if !has_start {
@@ -83,6 +86,7 @@ pub fn update(model: &mut Model, msg: ImportedTraceMsg) -> Vec<Cmd> {
 fn apply(model: &mut Model, msg: ImportedTraceMsg) -> Vec<Cmd> {
     let Some(mut opened) = model.imported_trace.take() else { return Vec::new() };
     let before = opened.shown.clone();
+
     match msg {
         ImportedTraceMsg::Stepped { forward } => return step(model, opened, forward),
         ImportedTraceMsg::PartPicked { part } => {
@@ -112,6 +116,7 @@ fn apply(model: &mut Model, msg: ImportedTraceMsg) -> Vec<Cmd> {
         ImportedTraceMsg::HostSwitched { host } => switch_host(&mut opened, &host),
         ImportedTraceMsg::HostRaised { host } => raise_host(&mut opened, &host),
     }
+
     run_search(&mut opened);
     if !Rc::ptr_eq(&before, &opened.shown) {
         show(model, &opened, &before);

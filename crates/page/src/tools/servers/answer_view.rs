@@ -36,6 +36,7 @@ pub fn answer(ui: &UiContext, servers: &Servers) -> Html {
     let is_refused = matches!(servers.stage, Stage::Refused);
     let is_busy = matches!(servers.stage, Stage::Edited | Stage::Placing(_));
     let reading = &servers.reading;
+
     let unchanged = unchanged(reading, ui.lang);
     // A bare 0 would mislead if the wrong list was read, which a list that the user chose is not.
     let (warning, aside) = if reading.is_asked { (None, unchanged) } else { (unchanged, None) };
@@ -46,6 +47,7 @@ pub fn answer(ui: &UiContext, servers: &Servers) -> Html {
         Some(answer) => headline(ui.lang, answer),
         None => ui.t(words::PLACING).to_string(),
     });
+
     let note = reading.other_changes.as_ref().map(|note| ui.localized(note).to_string()).or(aside);
     let parts = servers.answer.as_ref().map(|answer| {
         let shown = || AnswerProps(ui.lang, answer.clone());
@@ -60,6 +62,7 @@ pub fn answer(ui: &UiContext, servers: &Servers) -> Html {
             </div>
         }
     });
+
     let class = classes!("servers-headline", is_warning.then_some("reason"));
     html! {
         <div class="servers-answer" aria-busy={is_busy.to_string()}>
@@ -154,12 +157,15 @@ fn figures(ui: &UiContext, servers: &Servers, answer: &Answer) -> Html {
             </li>
         }
     };
+
     let round_robin = answer.flows.iter().filter(|(owners, _)| owners.is_round_robin());
     let is_same = servers.form.texts[0] == servers.form.texts[1];
     let note = round_robin_note(round_robin.map(|(_, keys)| keys).sum())
         .or(is_same.then(|| words::UNCHANGED.into()));
+
     let method = if answer.is_method_open { words::RING } else { words::THIS_CHANGE };
     let can_save = matches!(servers.stage, Stage::Answered(_)) && answer.moved > 0;
+
     html! {
         <div class="servers-figures">
             <ul>

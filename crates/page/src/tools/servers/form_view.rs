@@ -85,6 +85,7 @@ fn pool(ui: &UiContext, servers: &Servers) -> Html {
 fn method(ui: &UiContext, servers: &Servers) -> Html {
     let (id, Servers { form, reading, .. }) = ("servers-method", servers);
     let implied = (form.method == Method::Automatic).then_some(reading.method);
+
     let option = |method: Method| {
         let automatic = ui.t(words::AUTOMATIC);
         let label = match (method, implied) {
@@ -95,9 +96,11 @@ fn method(ui: &UiContext, servers: &Servers) -> Html {
         };
         choice(method.name(), &label, form.method == method)
     };
+
     let note =
         reading.warning.clone().or(reading.is_method_open.then(|| words::CHOOSE_SOFTWARE.into()));
     let error = reading.errors.iter().find(|error| error.file.is_none());
+
     html! {
         <div class="servers-field">
             <label for={id}>{ ui.t(words::METHOD) }</label>

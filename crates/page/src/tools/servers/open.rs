@@ -158,6 +158,7 @@ fn lists_and_keys(
             keys.push(text);
         }
     }
+
     if lists.len() > 2 || keys.len() > 1 {
         return Err(localized!(
             "open at most two files with servers, and one with keys",

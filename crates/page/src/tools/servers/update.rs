@@ -20,6 +20,7 @@ const REST_MS: i32 = 500;
 pub fn update(model: &mut Model, msg: &Opaque) -> Vec<Cmd> {
     let servers = model.servers.as_mut().and_then(|state| state.downcast_mut::<Servers>());
     let (Some(servers), Some(msg)) = (servers, msg.get::<ServersMsg>()) else { return Vec::new() };
+
     let mut cmds = Vec::new();
     match msg {
         ServersMsg::Edited { field, text } => edit(servers, *field, text),
@@ -66,6 +67,7 @@ pub fn update(model: &mut Model, msg: &Opaque) -> Vec<Cmd> {
             }
         }
     }
+
     cmds.extend(schedule(servers));
     cmds
 }

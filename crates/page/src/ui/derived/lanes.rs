@@ -52,10 +52,12 @@ pub fn refresh(state: &mut LaneState, model: &Model, run: &Run) {
             Rc::new(SideRow::new(&**player, prices))
         });
     }
+
     let Some(judged) = &state.judged else {
         (state.explained, state.has_verdicts) = (None, false);
         return;
     };
+
     let is_broken =
         |promise: &Promise| matches!(judged.at(*promise, run.playhead.applied), Status::Broken(_));
     let promises = judged.promises();
@@ -64,6 +66,7 @@ pub fn refresh(state: &mut LaneState, model: &Model, run: &Run) {
     // that commits at one node and aborts at another, they would suggest that all is well.
     let is_all_well = model.story.waits_at_notes && promises.iter().all(is_kept);
     state.has_verdicts = !promises.is_empty() && !is_all_well;
+
     let chosen =
         model.lanes.promise_chosen.filter(|chosen| promises.contains(chosen) && is_broken(chosen));
     state.explained = chosen.or_else(|| promises.into_iter().find(is_broken));

@@ -164,6 +164,7 @@ impl DerivedState {
             *self = DerivedState::default();
             return;
         };
+
         let focused = side == model.side;
         let key = RunKey {
             generation: model.generation,
@@ -177,11 +178,13 @@ impl DerivedState {
             self.refresh_run(run, model.settings.lang);
             self.run_key = Some(key);
         }
+
         let frame_ms = if model.playback.playing { model.playback.frame_ms } else { None };
         let period = frame_ms.map(|now_ms| (now_ms / CLOCK_PERIOD_MS) as u64);
         if std::mem::replace(&mut self.clock_key, period) != period || period.is_none() {
             self.clock = run.playhead.time;
         }
+
         let only_faults_matter =
             model.playback.playing && !model.grid.shows_graph && run.shows_beliefs();
         let at = if only_faults_matter {

@@ -32,6 +32,7 @@ pub fn refresh(
     of_test: Option<fn(&Model) -> Vec<FaultMark>>,
 ) -> bool {
     let Some(key) = derived.run_key else { return false };
+
     if derived.script_key != Some(key) {
         derived.refresh_script(model, run);
         if let Some(marks) = of_test.map(|marks| marks(model)) {
@@ -41,17 +42,20 @@ pub fn refresh(
         derived.script_key = Some(key);
     }
     derived.refresh_overview(run, (key, model.story.waits_at_notes));
+
     let is_throttled = model.playback.playing && run.shows_grid();
     let now_ms = if is_throttled { model.playback.frame_ms } else { None };
     let period = now_ms.map(|now_ms| (key, (now_ms / PANEL_PERIOD_MS) as u64));
     if std::mem::replace(&mut derived.panels_key, period) == period && period.is_some() {
         return false;
     }
+
     let at = run.playhead;
     let selected = model.selection.current.node();
     let alone = (run.cluster.nodes.len() > CROWD).then_some(selected);
     let alone = if key.focused { alone } else { Some(None) };
     let time = (!model.playback.playing).then_some(at.time);
+
     let state = StateKey { run: key, applied: at.applied, time, alone };
     if derived.state_key != Some(state) {
         derived.refresh_state(run, model.settings.lang, alone);
@@ -64,6 +68,7 @@ impl DerivedState {
     fn refresh_script(&mut self, model: &Model, run: &Run) {
         let (player, lang) = (run.player.borrow(), model.settings.lang);
         self.fault_effects = Rc::new(fault_effects(model, run, &player.fault_outcomes()));
+
         let label = |timed: &TimedFault| {
             let name = FaultParts::of(&timed.fault).message()?;
             let at = Moment { applied: player.events_until(timed.at), time: timed.at };
@@ -72,6 +77,7 @@ impl DerivedState {
         };
         let labels = run.edited().faults.iter().map(label).collect();
         self.fault_labels = Rc::new(labels);
+
         let words = |(index, timed): (usize, &TimedFault)| {
             let label =
                 run.script_mapping.faults.get(index).and_then(|at| self.fault_labels.get(*at));
@@ -85,6 +91,7 @@ impl DerivedState {
         };
         let faults = run.scenario.faults.iter().enumerate();
         self.marks.faults = Rc::new(faults.map(words).collect());
+
         let story = &run.scenario.story;
         self.dead_end = if run.shows_dead_end() {
             DeadEnd::of(&**player, &self.violations, story)

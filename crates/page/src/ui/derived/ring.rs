@@ -141,6 +141,7 @@ impl RingState {
             *self = RingState { key: self.key, ..RingState::default() };
             return false;
         };
+
         let old = self.source.take();
         let known = old.as_ref().map(|old| old.view.clone());
         // The player returns the same picture until the ring changes.
@@ -153,8 +154,10 @@ impl RingState {
         };
         // A reader who has picked a member sees its ring alone.
         let beliefs = if viewer.is_none() { Beliefs::at(player, &picture, at) } else { None };
+
         let is_changed = known.is_none_or(|it| !Rc::ptr_eq(&it, &view)) || self.beliefs != beliefs;
         (self.picture, self.beliefs) = (Some(picture), beliefs);
+
         self.source = Some(Source {
             lang: key.lang,
             cluster: run.cluster.clone(),

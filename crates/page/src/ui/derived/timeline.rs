@@ -93,6 +93,7 @@ struct Key {
 /// Reads more of the run, or all again if it has changed. Call it after [`super::panels::refresh`].
 pub fn refresh(derived: &mut DerivedState, model: &Model, run: &Run) {
     let Some((run_key, is_story)) = derived.overview_key else { return };
+
     let key = Key {
         run: run_key,
         is_story,
@@ -103,6 +104,7 @@ pub fn refresh(derived: &mut DerivedState, model: &Model, run: &Run) {
         narration: Rc::as_ptr(&model.story.narration),
         has_notes_in_rows: model.layer() != Layer::Full,
     };
+
     let state = &mut derived.timeline;
     let is_changed = state.key != Some(key);
     if is_changed {
@@ -112,11 +114,13 @@ pub fn refresh(derived: &mut DerivedState, model: &Model, run: &Run) {
     if !is_changed && !has_read {
         return;
     }
+
     state.allows_rows &= !state.reading.as_ref().is_some_and(|it| it.borrow().rows.are_too_many());
     let Some(shared) = state.reading.as_ref().filter(|it| !it.borrow().rows.are_too_many()) else {
         state.drawn = Drawn::InProportion(held_bars::layer(&**run.player.borrow(), run_key.lang));
         return;
     };
+
     let timeline = shared.borrow();
     // After an edit, the old rows stay until the new ones reach the playhead.
     let is_short = state.is_behind && timeline.reader.events_read < run.playhead.applied;
@@ -125,6 +129,7 @@ pub fn refresh(derived: &mut DerivedState, model: &Model, run: &Run) {
     {
         return;
     }
+
     run.in_view.set((Time::ZERO, run.until()));
     state.drawn = Drawn::Rows(SharedTimeline {
         timeline: shared.clone(),
@@ -141,17 +146,20 @@ impl TimelineState {
         let is_same_run =
             self.key.replace(key).is_some_and(|old| old.run.generation == key.run.generation);
         let (player, lang) = (&**run.player.borrow(), key.run.lang);
+
         self.allows_rows = lanes_fit(player) && !model.is_trace();
         if Axis::of(player, key.axis) == Axis::Time {
             self.reading = None;
             return;
         }
+
         let mut settings = Settings::new(player, key.shown, lang);
         if let Some(dead_end) = key.dead_end {
             let label = dead_end.label().get(lang).to_string();
             settings.add_stall(run.moment(dead_end.from), label);
         }
         settings.hide(key.hidden);
+
         let mut runs = model.runs.iter();
         let side = runs.position(|it| Rc::ptr_eq(&it.player, &run.player)).unwrap_or(0);
         if key.has_notes_in_rows
@@ -163,6 +171,7 @@ impl TimelineState {
         if let Some(scenes) = model.story.scenes.get(side) {
             settings.reveal(scenes);
         }
+
         let holds = self.reading.as_ref().is_some_and(|it| it.borrow().reader.settings == settings);
         if !(is_same_run && holds) {
             self.reading = Some(Rc::new(RefCell::new(Timeline::new(player, settings))));

@@ -49,6 +49,7 @@ impl Memory {
     /// role stays with it.
     pub(crate) fn after_step(&self, step: NodeEvent) -> Memory {
         let position = |place: Place| step.slots.slots.iter().position(|it| it.rank == place.rank);
+
         let mut items: Vec<Remembered> = Vec::new();
         let mut first_begun = None;
         for mut shown in step.shown.items.iter().cloned() {
@@ -59,6 +60,7 @@ impl Memory {
             }
             items.push(Remembered { shown, dropped: None, is_lost: false });
         }
+
         for old in self.items.iter().filter(|old| !old.is_lost) {
             let place = old.shown.place;
             let is_outdated = first_begun.is_some_and(|first| Some(first) < position(place))
@@ -77,6 +79,7 @@ impl Memory {
                 items.push(finished);
             }
         }
+
         Memory { items, term: step.term.max(self.term), role: step.role }
     }
 

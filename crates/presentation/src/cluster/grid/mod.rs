@@ -67,6 +67,7 @@ impl GridView {
             let messages = picture.flying.clone();
             return GridView { faces, picture, network, messages, spread, hearing: None };
         };
+
         let focus = shown.focus;
         let is_down = |node: NodeId| {
             picture.nodes.get(node.index()).is_none_or(|look| look.status == Status::Crashed)
@@ -78,6 +79,7 @@ impl GridView {
         };
         let nodes = player.cluster().nodes.iter().map(|node| node.id);
         let mut faces: Vec<Face> = nodes.zip(shown.beliefs(at.applied)).map(face).collect();
+
         // Nobody has a belief about a twin, and its own are not tracked.
         faces.resize(picture.nodes.len(), Face::Unknown);
         let (observer, subject) = match pointed.filter(|node| *node != focus.node) {
@@ -85,6 +87,7 @@ impl GridView {
             None => (focus.node, None),
         };
         let hearing = Hearing::latest(player, observer, subject, at.applied);
+
         let messages = traffic::recent(player, focus.node, at);
         GridView { faces, picture, network, messages, spread, hearing }
     }

@@ -133,6 +133,7 @@ impl Hearing {
         let changes = player.belief_changes()?;
         let until = changes.partition_point(|change| change.event < applied);
         let mut earlier = changes[..until].iter().rev();
+
         let is_wanted = |about: NodeId| subject.map_or(about != observer, |wanted| wanted == about);
         let last =
             earlier.find(|change| change.observer == observer && is_wanted(change.subject))?;
@@ -140,6 +141,7 @@ impl Hearing {
             player.outline(last.event).filter(|event| event.kind != EventCategory::Crash)?;
         let subject = last.subject;
         let belief = last.after;
+
         let mut path = vec![observer];
         let mut change = last;
         // A sender has passed the belief on if it held the same one when it sent the message.
@@ -156,6 +158,7 @@ impl Hearing {
             let Some(held) = held else { break };
             change = held;
         }
+
         path.reverse();
         Some(Hearing { subject, belief, time: event.time, path })
     }

@@ -35,6 +35,7 @@ fn shown(message: MessageView, at: Moment) -> Option<InFlightMessage> {
     if end.is_some_and(|(_, time, _)| at.time.since(time) > KEPT_US) {
         return None;
     }
+
     let flight_us = arrives.since(message.sent_at).max(1);
     let done = (at.time.since(message.sent_at) as f32 / flight_us as f32).min(1.0);
     Some(InFlightMessage {

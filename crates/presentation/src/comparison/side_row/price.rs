@@ -84,6 +84,7 @@ fn price(player: &dyn Player, operation: &ClientOperation, until: Time) -> Optio
         MessageEnd::InFlight { .. } | MessageEnd::Lost { .. } => None,
     });
     let sent_by: BTreeMap<u32, u32> = delivered.collect();
+
     // The events that the request caused, each with the message delays that lead to it.
     let mut caused = BTreeMap::from([(operation.asked.event, 0)]);
     let mut latest = BTreeMap::new();
@@ -102,6 +103,7 @@ fn price(player: &dyn Player, operation: &ClientOperation, until: Time) -> Optio
             caused.insert(mark.event, messages);
         }
     }
+
     let sent = messages.iter().filter(|message| caused.contains_key(&message.sent_by));
     Some(Price {
         messages: sent.count() as u32,

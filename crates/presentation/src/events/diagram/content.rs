@@ -93,6 +93,7 @@ impl Content {
             &|message| filter.keeps_message(message),
             &|event| filter.keeps_event(event),
         );
+
         let is_idle = |client: &NodeId| {
             let is_kept = overview.kept_clients.contains(client) || revealed.nodes.contains(client);
             !(is_kept || window.crowded || is_busy(player, &window, *client, (from, to)))
@@ -108,12 +109,15 @@ impl Content {
         };
         window.marks.retain(|mark| !hidden_nodes.contains(&mark.node));
         window.bands.retain(|band| !hidden_nodes.contains(&band.node));
+
         let of_servers = window.marks.iter().filter(|mark| !overview.clients.contains(&mark.node));
         let timeouts = of_servers.filter_map(|mark| timeout(player, mark)).collect();
+
         let spans = player.role_spans().iter().take_while(|span| span.from.time <= to);
         let spans = spans.filter(|span| span.to.is_none_or(|end| end.time >= from));
         let spans = spans.filter(|span| !span.role.style.is_client() && filter.has_lane(span.node));
         let roles = spans.copied().collect();
+
         Content { roles, window, timeouts, hidden_nodes, has_shared_lane }
     }
 }
@@ -149,6 +153,7 @@ impl<'a> Filter<'a> {
             let (received, sent) = player.event_messages(*event);
             messages.extend(received.into_iter().chain(sent));
         }
+
         if let Some(cone) = &revealed.cone {
             let is_in_range = |event: &&u32| in_range.contains(event);
             events.extend(first_at_each_node(
@@ -157,9 +162,11 @@ impl<'a> Filter<'a> {
             ));
             events.extend(first_at_each_node(player, &mut cone.future.iter().filter(is_in_range)));
         }
+
         for numbers in [&mut messages, &mut events] {
             sort_by_number(numbers, |number| (*number).into());
         }
+
         Filter {
             player,
             hidden,

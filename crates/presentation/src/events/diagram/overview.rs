@@ -105,6 +105,7 @@ fn partitions(player: &dyn Player) -> Vec<Partition> {
     let allowance = Allowance::small(player);
     let mut partitions: Vec<Partition> = Vec::new();
     let mut changes = 0;
+
     for outcome in player.fault_outcomes() {
         let Some(event) = outcome.event else { continue };
         let Some(outline) = player.outline(event) else { continue };
@@ -130,6 +131,7 @@ fn partitions(player: &dyn Player) -> Vec<Partition> {
         }
         partitions.extend(partition_at(player, Moment { applied: event + 1, time: outline.time }));
     }
+
     partitions.retain(|partition| partition.to != Some(partition.from));
     partitions
 }

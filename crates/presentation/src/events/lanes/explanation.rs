@@ -29,6 +29,7 @@ pub fn explain(
     let last = text(broken);
     let OperationText { who, value, answered, .. } = &last;
     let is_null = [value_word(None), value_text(None)].contains(value);
+
     vec![match reason {
         Reason::BothBefore([first, second]) => {
             return vec![precedes(first, second, text), precedes(second, first, text)];

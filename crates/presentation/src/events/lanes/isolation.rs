@@ -99,12 +99,14 @@ impl IsolationVerdicts {
     pub fn new(transactions: &[ClientTransaction]) -> IsolationVerdicts {
         let answers = || transactions.iter().filter_map(ClientTransaction::answered);
         let history: Vec<Transaction> = transactions.iter().map(judged).collect();
+
         let mut verdicts =
             IsolationVerdicts { first_answer: answers().min(), ..IsolationVerdicts::default() };
         let (strongest, ..) = SHOWN[0];
         if judge(&history, VersionOrder::Numbered, strongest, BUDGET) == Verdict::Holds {
             return verdicts;
         }
+
         for (level, ..) in SHOWN.into_iter().rev() {
             let judge = |known: &[Transaction]| judge(known, VersionOrder::Numbered, level, BUDGET);
             let Some(place) = first_illegal_response(&history, VersionOrder::Numbered, level)

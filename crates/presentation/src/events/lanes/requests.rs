@@ -213,6 +213,7 @@ impl Requests {
                 values.entry(name).and_modify(|value| *value = None).or_insert(Some(count));
             }
         }
+
         let mut written = 0;
         for request in &self.list {
             let Some(access) = request.accesses.first() else { continue };
@@ -239,6 +240,7 @@ impl Requests {
     pub fn transactions(&self, lanes: &mut Lanes) {
         let mut versions: BTreeMap<(&str, &str), i64> = BTreeMap::new();
         let mut latest: BTreeMap<&str, i64> = BTreeMap::new();
+
         // What was never carried out comes behind all others.
         let planned = self.list.iter().flat_map(|request| {
             let writes = request.accesses.iter().filter(|access| access.writes);
@@ -252,6 +254,7 @@ impl Requests {
                 *latest
             });
         }
+
         for request in &self.list {
             let name = request.name.as_deref().unwrap_or_default();
             let accesses = request.accesses.iter().map(|access| {

@@ -99,17 +99,20 @@ impl ClientMessages {
             self.list.partition_point(|(id, _)| is_early(*id))
         };
         let since = &self.list[sent_before(operation.asked.event)..sent_before(at.applied)];
+
         let view = |(id, kind): &(u32, LogMessage)| Some((player.message(*id)?, *kind));
         let is_request =
             |message: &MessageView| message.name.from == operation.client && !message.duplicate;
         let (_, first) = since.iter().filter_map(view).find(|(message, _)| is_request(message))?;
         let number = first.operation()?;
+
         let own = since.iter().filter(|(_, kind)| kind.operation() == Some(number));
         let own: Vec<(MessageView, LogMessage)> = own.filter_map(view).collect();
         let mut requests: Vec<_> =
             own.iter().map(|(message, _)| message).filter(|message| is_request(message)).collect();
         let left_out = requests.len().saturating_sub(SHOWN_MAX);
         requests.drain(1..=left_out);
+
         let heard_until = match operation.end {
             OperationEnd::Abandoned(crash) => crash.event,
             _ => at.applied,
@@ -118,6 +121,7 @@ impl ClientMessages {
             .into_iter()
             .map(|request| self.attempt(player, (request, number), &own, (at, heard_until)))
             .collect();
+
         if has_unasked_answer(&own, operation.client, (at, heard_until)) {
             let committed = shown.iter().position(|it| matches!(it.fate, Fate::Committed(..)));
             let received = shown.iter().position(|it| it.fate == Fate::Received);
@@ -140,6 +144,7 @@ impl ClientMessages {
     ) -> Attempt {
         let client = request.name.from;
         let server = request.name.to;
+
         let on = |link| {
             all.iter().filter(move |(message, _)| (message.name.from, message.name.to) == link)
         };
@@ -148,6 +153,7 @@ impl ClientMessages {
                 .filter(move |(message, _)| (message.name == request.name) == is_own);
             copies.filter_map(|(message, _)| delivery(message, at))
         };
+
         let event = request.sent_by;
         let time = request.sent_at;
         let Some(arrived) = arrivals(true).min() else {
@@ -157,6 +163,7 @@ impl ClientMessages {
             };
             return Attempt { event, time, server, told: Told::Nothing, fate };
         };
+
         let next = arrivals(false).filter(|event| *event > arrived).min().unwrap_or(u32::MAX);
         let mut told = Told::Nothing;
         let mut fate = Fate::Received;
@@ -173,6 +180,7 @@ impl ClientMessages {
                 told = says;
             }
         }
+
         let origin = Origin::Client(client, number);
         let appended = self.appended.entry(arrived);
         if let Some(index) =
@@ -185,6 +193,7 @@ impl ClientMessages {
                 None => Fate::Appended(index),
             };
         }
+
         Attempt { event, time, server, told, fate }
     }
 }

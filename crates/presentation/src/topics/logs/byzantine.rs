@@ -79,8 +79,10 @@ pub(super) fn conflict(
     culprits.sort_unstable();
     culprits.dedup();
     culprits.first()?;
+
     let is = if culprits.len() == 1 { "is" } else { "are" };
     let honest = || logs.servers.iter().filter(|server| !byzantine.contains(server.node));
+
     indexes.find_map(|index| {
         let (one, own) = honest().find_map(|server| {
             Some((server.node, committed_at(server, index).filter(|entry| !entry.is_committed)?))

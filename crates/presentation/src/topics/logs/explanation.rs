@@ -44,6 +44,7 @@ pub fn explain(
         let table = &*for_entry(table, index, |entry| entry.is_committed);
         Some(of_committed(table, index, Status::of(&table.logs, index, name)?))
     };
+
     let of_cell = |(node, index): CellId| {
         let entry = table.cell(table.server(node)?, index)?.entry;
         let explanation = match table.tally(node, index) {
@@ -53,10 +54,12 @@ pub fn explain(
         };
         Some(Explanation { cell: Some((node, index)), ..explanation })
     };
+
     let lost = || indexes.clone().filter_map(committed).find(|(_, is_lost)| *is_lost);
     let latest = || indexes.clone().rev().find_map(committed);
     let picked = picked.filter(|(_, index)| indexes.contains(index));
     let conflict = conflict(table, cluster, picked.map_or(indexes.clone(), |(_, at)| at..=at));
+
     (conflict.map(|conflict| Explanation { cell: picked.or(conflict.cell), ..conflict }))
         .or_else(|| picked.and_then(of_cell))
         .or_else(|| Some(lost()?.0))
@@ -116,12 +119,14 @@ fn of_uncommitted(
     let logs = &table.logs;
     let shares = table.shares(index, entry);
     let copies: Vec<_> = shares.iter().map(|(share, _)| *share).collect();
+
     // A leader of an earlier term than the entry's has been replaced.
     let leader = logs.leader().filter(|leader| leader.term >= entry.term);
     let leader = leader
         .map(|leader| (leader, table.holders(index, entry).any(|has| has.node == leader.node)));
     let obstacle = Obstacle::of_uncommitted(logs, entry, &copies, leader, name);
     let status = Status { command: entry.command.clone(), copies, obstacle };
+
     let is_writing = matches!(status.obstacle, Obstacle::Unheard { .. })
         && shares.iter().any(|(_, is_on_disk)| !is_on_disk);
     let (answer, rule) = if index <= logs.committed {
@@ -132,6 +137,7 @@ fn of_uncommitted(
     } else {
         (status.text(), status.rule())
     };
+
     let brief = match status.obstacle {
         Obstacle::OldTerm { term, leader_term } if rule.is_some() => localized!(
             "It is from term {term}, and the leader is in term {leader_term}.",
@@ -143,6 +149,7 @@ fn of_uncommitted(
             localized!("{}.", "{}。", stored)
         }
     };
+
     let (command, word) = (&entry.command, table.commit_word());
     let article = if command == "no-op" { "the " } else { "" };
     // A retry appends a command again, and its first entry may be committed.
@@ -156,6 +163,7 @@ fn of_uncommitted(
     } else {
         localized!("Why isn’t {article}{command} {}?", "{command} 为何尚未{}？", word)
     };
+
     Explanation { cell: None, headline, answer, brief, rule }
 }
 

@@ -132,6 +132,7 @@ impl Status {
                 "但 {leader} 仍在等待确认"
             ),
         };
+
         self.stored_and(obstacle)
     }
 

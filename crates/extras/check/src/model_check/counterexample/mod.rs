@@ -81,6 +81,7 @@ impl Counterexample {
         let mut goals = Goals::default();
         let mut lap = repeats.map(Lap::new);
         let mut findings_seen = 0;
+
         loop {
             let before = lap.as_ref().map(|_| state_hash(run.latest()));
             let mut latest = None;
@@ -117,6 +118,7 @@ impl Counterexample {
                 break;
             }
         }
+
         let explanation = goals.explain(&run, property, repeats.is_some());
         Counterexample { steps: steps.finish(), explanation }
     }

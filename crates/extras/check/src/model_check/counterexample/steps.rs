@@ -140,11 +140,13 @@ impl Steps {
             let gone = known.filter(|known| variables.iter().all(|(now, _)| now != *known));
             variables.extend(Vec::from_iter(gone.map(|gone| (gone.clone(), NO_VALUE.into()))));
         }
+
         variables.extend(named(
             "",
             setup.protocol.hooks().map_or_else(Vec::new, |hooks| hooks.remembered(run.observer())),
             "",
         ));
+
         let is_first = matches!(event.kind, EventKind::Started { .. } | EventKind::Twinned { .. });
         let mut changes = Vec::new();
         for (variable, after) in variables {

@@ -79,6 +79,7 @@ pub fn draw(
     let mut lanes = lanes_in_view(judged, key, of_proof, &axis.span);
     let first = |lane: &Lane| of_proof.iter().position(|at| lane.mine.contains(at));
     lanes.sort_by_key(|lane| (first(lane).unwrap_or(usize::MAX), lane.number));
+
     let has_steps = proof.is_some_and(|proof| !proof.steps.is_empty());
     let has_proof = has_steps && lanes.iter().any(|lane| lane.is_of_proof);
     let is_picked = |at: &usize| picked == Some(*at);
@@ -86,6 +87,7 @@ pub fn draw(
         lane.mine.iter().any(is_picked) || if has_proof { lane.is_of_proof } else { at < LARGE_MAX }
     };
     let is_crowded = has_crowd(judged, &lanes, axis);
+
     let mut picture = CloseUpPicture::default();
     let mut top = HEAD;
     let small = lanes.iter().enumerate().filter(|(at, lane)| !is_large(*at, lane)).count();
@@ -118,6 +120,7 @@ pub fn draw(
             crowded: merged(judged, &rest, axis, middle, if is_large { 7.0 } else { half }),
         });
     }
+
     if small > SMALL_MAX {
         let middle = top + SMALL;
         top += 2.0 * SMALL;
@@ -131,6 +134,7 @@ pub fn draw(
             crowded: Vec::new(),
         });
     }
+
     clear_labels(&mut picture.bars);
     picture.proof = proof.map(|proof| arrows(proof, &picture.bars)).unwrap_or_default();
     picture.height = top + 8.0;
@@ -242,12 +246,14 @@ fn parts(
         let colour = palette.iter().position(|known| known == value).map_or(0, |place| place + 1);
         bar(judged, proof, axis, at, rect, text, colour)
     };
+
     if accesses.len() == 1 || needed > to - from {
         let texts: Vec<&str> = accesses.iter().map(|access| access.text.as_str()).collect();
         let value = if accesses.len() == 1 { accesses[0].value.as_str() } else { "" };
         let rect = Rect::new(from, middle - half, to - from, 2.0 * half);
         return vec![bar(rect, &texts.join(" "), value)];
     }
+
     let mut left = from;
     let last = accesses.len() - 1;
     let parts = accesses.iter().enumerate().map(|(place, access)| {
@@ -272,11 +278,13 @@ fn bar(
 ) -> OperationBar {
     let operation: &Operation = &judged.history.operations[at];
     let middle = rect.centre().y;
+
     let width = FONT.width(text);
     let is_label_inside = width + LABEL_ROOM <= rect.width() + 0.1;
     let x = if is_label_inside { rect.left + 8.0 } else { rect.right + 5.0 };
     let fits = is_label_inside || x + width <= axis.right;
     let label = Label::in_font(text, Point::new(x, middle + 4.0), Anchor::Start, FONT);
+
     let until = proof.and_then(|proof| judged.answered(proof));
     OperationBar {
         operation: at,

@@ -199,6 +199,7 @@ pub(super) fn required(
     if let Some(level) = offered.iter().find(|level| level.is_called(name)) {
         return Ok(*level);
     }
+
     let is_weaker = SHOWN.into_iter().any(|level| Level::Consistency(level).is_called(name));
     let isolation =
         Isolation::ALL.into_iter().find(|level| Level::Isolation(*level).is_called(name));
@@ -216,6 +217,7 @@ pub(super) fn required(
             localized!("of the model {model}", "模型为 {model} 的历史记录")
         }
     };
+
     let known = if model == Model::Counter { &COUNTER_LEVELS } else { offered };
     let known = known.iter().map(|level| level.names()[0]).collect::<Vec<_>>().join(", ");
     Err(localized!(

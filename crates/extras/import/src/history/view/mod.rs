@@ -211,6 +211,7 @@ impl ImportedHistory {
         let level = self.offered()[0];
         let keys = self.keys.len();
         let count = self.history.operations.len();
+
         match self.status() {
             Status::Holds => localized!(
                 "{}. Operations checked: {count}.",

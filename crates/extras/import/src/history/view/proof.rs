@@ -89,14 +89,17 @@ impl ProofWriter<'_> {
             Reason::Circle(circle) => named.extend(circle),
             Reason::NeverWritten | Reason::NoOrder => {}
         }
+
         let mut operations: Vec<usize> = named.into_iter().map(|at| self.chosen[at]).collect();
         operations.sort_unstable();
         operations.dedup();
+
         let answers = answers.filter(|answers| !answers.some.is_empty());
         // Across keys, a value alone does not say which write or read is meant.
         let mut keys = self.chosen.iter().map(|at| &self.operations[*at].key);
         let has_keys = keys.any(|key| *key != self.operation(broken.operation).key);
         let text = |at| self.text(at, has_keys);
+
         let sentences = match (&broken.reason, answers) {
             // Arrows are numbered like the sentences, and the initial value has no arrow.
             (Reason::BothBefore([first, second]), _) if first.answered.is_none() => {
@@ -137,6 +140,7 @@ impl ProofWriter<'_> {
     fn contrast_with_legal(&self, at: usize, answers: Responses<String>) -> LocalizedText {
         let operation = self.operation(at);
         let when = self.text(at, false).answered;
+
         let observed = match (operation.function.as_str(), &operation.input) {
             ("cas", Form::List(pair)) if pair.len() == 2 => pair[0].to_string(),
             _ => operation.output.to_string(),
@@ -150,6 +154,7 @@ impl ProofWriter<'_> {
             "cas" => localized!("matched {observed}", "与 {observed} 比较成功"),
             _ => localized!("received {observed}", "得到 {observed}"),
         };
+
         let others: Vec<String> =
             answers.some.iter().map(|answer| shorten(answer, common)).collect();
         let list = match others.split_last() {
@@ -158,6 +163,7 @@ impl ProofWriter<'_> {
         };
         let who = who(operation);
         let list = LocalizedText::new(list, others.join("、"));
+
         if answers.are_all {
             return localized!(
                 "{who} {} ({when}), but the value could only have been {}.",

@@ -25,6 +25,7 @@ pub(super) fn levels(
     if linearizable == Decision::Holds {
         return vec![strongest; SHOWN.len()];
     }
+
     let mut keys: BTreeMap<String, u32> = BTreeMap::new();
     let mut initial = BTreeMap::new();
     let mut values = Values::default();
@@ -43,12 +44,15 @@ pub(super) fn levels(
         };
         operations.push(actions::judged(operation, key, action));
     }
+
     let decisions = register_levels(&operations, &initial, &linearizable, budget);
+
     let chosen: Vec<usize> = (0..operations.len()).collect();
     let places = &setup.source.places;
     let proof_writer = ProofWriter { operations: &history.operations, chosen: &chosen, places };
     let proof =
         |violated: &_| anomalies::proof(&proof_writer, violated, &|id| values.text(Some(id)), None);
+
     let checked = SHOWN.iter().map(|level| Checked::new(&decisions[level], &proof_writer, proof));
     let mut checked: Vec<Checked> = checked.collect();
     checked[0] = strongest;

@@ -12,6 +12,7 @@ use crate::ui::context::UiContext;
 pub(super) fn words(ui: &UiContext, side: &Side) -> Html {
     let Side { row, judged, cluster, at, .. } = side;
     let row_summary = summary(row, judged, cluster, *at);
+
     let rungs = rungs(judged, *at);
     let names = SHOWN.iter().rev().map(|level| ui.t(level_text(*level).0));
     let holding = names.zip(rungs).filter(|(_, status)| *status == Status::Holds);
@@ -22,11 +23,13 @@ pub(super) fn words(ui: &UiContext, side: &Side) -> Html {
     } else {
         words::promises(&holding, rungs.len(), ui.lang)
     };
+
     let longest = row.clients.iter().filter_map(|client| {
         let name = cluster.nodes.get(client.index())?.name.as_str();
         Some((name, row.longest_us(&judged.lanes, *client, at.time)))
     });
     let longest: Vec<(&str, u64)> = longest.collect();
+
     let prices = row.prices.map(|prices| {
         let write = words::price(prices.write, ui.lang);
         let read = words::price(prices.read, ui.lang);
@@ -37,6 +40,7 @@ pub(super) fn words(ui: &UiContext, side: &Side) -> Html {
             </span>
         }
     });
+
     html! {
         <div class="row-words">
             <p class={classes!("row-verdict", row_summary.is_bad.then_some("bad"))}>

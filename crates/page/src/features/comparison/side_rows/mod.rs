@@ -178,6 +178,7 @@ fn head(props: &RowsProps, axes: &Axes, axis: NodeRef) -> Html {
         let at = Point::new(surface.local(&there, &event).x, 0.0);
         send.emit(Msg::Playback(PlaybackMsg::SoughtTo { time: clicked.time_at(at) }));
     });
+
     let view = TimelineView::Diagram;
     html! {
         <div class="row-grid row-axis">
@@ -210,6 +211,7 @@ fn row(props: &RowsProps, side: &Side, axes: &Axes, measured: NodeRef) -> Html {
     let least = least_height(side.row.clients.len(), side.row.servers.len());
     let manner = if props.has_manners { side.row.manner } else { None };
     let (name, more) = row_name(manner, &side.title, ui.lang);
+
     let alone = ui.send.reform(move |()| Msg::Side(SideMsg::Kept { side: index }));
     let on_enter = alone.clone();
     let onkeydown = Callback::from(move |event: KeyboardEvent| {
@@ -218,14 +220,17 @@ fn row(props: &RowsProps, side: &Side, axes: &Axes, measured: NodeRef) -> Html {
             on_enter.emit(());
         }
     });
+
     let send = ui.send.clone();
     let on_remove = Callback::from(move |event: MouseEvent| {
         // Otherwise the click would also focus the row that moves up into this place.
         event.stop_propagation();
         send.emit(Msg::Side(SideMsg::Removed { side: index }));
     });
+
     let remove = sentences::act_on(ui.t(words::SIDE_REMOVE), &side.title.whole(), ui.lang);
     let class = classes!("row-grid", "side-row", side.has_focus.then_some("focused"));
+
     html! {
         <section
             key={index} {class}

@@ -72,6 +72,7 @@ fn use_note_form(props: &NoteFormProps) -> Html {
     let NoteFormProps { ui, draft, events, effect } = props;
     let platform = ui.platform.clone();
     use_effect_with(draft.at, move |_| platform.focus(FIELD));
+
     let on_input = {
         let ui = ui.clone();
         Callback::from(move |event: InputEvent| {
@@ -86,6 +87,7 @@ fn use_note_form(props: &NoteFormProps) -> Html {
             send.emit(Msg::Writing(WritingMsg::NoteWritten));
         })
     };
+
     let pick = ui.on_value(|text| {
         Some(Msg::Writing(WritingMsg::NoteMoved { at: Time(text.parse().ok()?) }))
     });
@@ -94,8 +96,10 @@ fn use_note_form(props: &NoteFormProps) -> Html {
             <option value={time.us().to_string()} selected={*time == draft.at}>{ text }</option>
         }
     });
+
     let old = draft.old.clone();
     let remove = old.map(|old| ui.on_click(WritingMsg::NoteRemoved { old }));
+
     html! {
         <form class="told-note editing" onsubmit={submit}>
             <textarea

@@ -20,6 +20,7 @@ use crate::state::story::{NoteDraft, Restart, WritingMsg};
 pub fn update(model: &mut Model, msg: WritingMsg) -> Vec<Cmd> {
     // Recompute the highlights, which follow the text being typed.
     model.story.lit_for = None;
+
     match msg {
         WritingMsg::NoteBegun => begin(model),
         WritingMsg::NoteTyped { text } => {
@@ -132,10 +133,12 @@ fn begin(model: &mut Model) {
 fn finish(model: &mut Model) -> Vec<Cmd> {
     let Some(draft) = model.story.writing.take() else { return Vec::new() };
     let NoteDraft { mut at, text, old } = draft;
+
     let mut notes = true_notes(model);
     let is_old = |note: &StoryNote| Some(note) == old.as_ref();
     let before = notes.iter().position(is_old);
     notes.retain(|note| !is_old(note));
+
     let text = text.trim();
     let mut place = None;
     if !text.is_empty() {
@@ -153,6 +156,7 @@ fn finish(model: &mut Model) -> Vec<Cmd> {
         notes.insert(last, StoryNote::new(at, known));
         place = Some(last);
     }
+
     let generation = model.generation;
     let is_narrated = model.run().is_some_and(|run| {
         let story = &run.edited().story;

@@ -110,6 +110,7 @@ impl Pool {
         if work.channel.is_some() {
             worker.silence_ms = 0;
         }
+
         match reply {
             Reply::Progress(progress) => {
                 work.phase = if progress.is_checking { Phase::Checking } else { Phase::Working };
@@ -135,6 +136,7 @@ impl Pool {
                 self.terminate(index);
             }
         }
+
         self.schedule();
     }
 

@@ -18,6 +18,7 @@ pub fn shrink(ui: &UiContext, seeds: &Seeds, plan: &Plan, verdict: &Verdict) -> 
     if !matches!(verdict, Verdict::Violated(_)) {
         return Html::default();
     }
+
     let stage = seeds.shrinking.as_ref().map(|shrinking| &shrinking.stage);
     let text = match stage {
         Some(ShrinkStage::Running(progress)) => words::shrinking(progress.runs),
@@ -27,12 +28,14 @@ pub fn shrink(ui: &UiContext, seeds: &Seeds, plan: &Plan, verdict: &Verdict) -> 
         Some(ShrinkStage::Failed(failure)) => failure.text(),
         Some(ShrinkStage::Shrunk(_)) | None => both(words::SHRINK_HINT),
     };
+
     let is_running = matches!(stage, Some(ShrinkStage::Running(_)));
     let (label, msg) = if is_running {
         (words::CANCEL, SeedsMsg::ShrinkCanceled)
     } else {
         (words::SHRINK, SeedsMsg::ShrinkAsked)
     };
+
     html! {
         <div class="shrink">
             <button type="button" onclick={ui.on_click(CodeMsg::Seeds(msg))}>

@@ -80,6 +80,7 @@ impl Seeds {
             (Event::Progressed(Channel::Shrink, progress), ..) => ShrinkStage::Running(progress),
             _ => return Vec::new(),
         };
+
         if let Some(shrinking) = &mut self.shrinking {
             shrinking.stage = stage;
         }

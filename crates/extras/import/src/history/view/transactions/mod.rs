@@ -28,6 +28,7 @@ pub(super) fn validate(history: &History, setup: &Setup) -> Result<(), HistoryEr
 /// The verdict on each level that is offered. The shapes must have been checked.
 pub(super) fn levels(history: &History, setup: &Setup, budget: &Budget) -> Vec<Checked> {
     let Ok(translated) = translate(history, setup) else { return Vec::new() };
+
     let isolation = |level: &Level| match level {
         Level::Isolation(level) => Some(*level),
         _ => None,
@@ -38,6 +39,7 @@ pub(super) fn levels(history: &History, setup: &Setup, budget: &Budget) -> Vec<C
         required: isolation(&setup.required).unwrap_or(Isolation::ReadCommitted),
     };
     let decisions = check_levels(&translated.transactions, &options, budget);
+
     let operations = &history.operations;
     let places = &setup.source.places;
     let chosen: Vec<usize> = (0..operations.len()).collect();
@@ -45,6 +47,7 @@ pub(super) fn levels(history: &History, setup: &Setup, budget: &Budget) -> Vec<C
     let version = |version| translated.values.text(Some(version));
     let names = operations.iter().map(|operation| places.name(operation.asked)).collect();
     let explainer = Explainer::new(names, translated.names.clone(), &version);
+
     let prove = |violated: &Violated<Violation>| {
         let mut proof = proof(&translated.transactions, violated, &explainer);
         if let Some(sentence) = own_later_write(&translated, &violated.reason, &proof_writer) {
@@ -52,6 +55,7 @@ pub(super) fn levels(history: &History, setup: &Setup, budget: &Budget) -> Vec<C
         }
         proof
     };
+
     let weakest = match decisions[&Isolation::ReadCommitted] {
         Decision::Holds => Decision::Holds,
         _ => decide_read_uncommitted(&translated.transactions, &options.initial, budget),
@@ -114,6 +118,7 @@ fn proof(
     let operation = violated.operation;
     let violation = &violated.reason;
     let mut steps = Vec::new();
+
     let mut operations = match violation {
         Violation::NeverWritten { reader, .. }
         | Violation::OwnWrites { reader, .. }
@@ -136,6 +141,7 @@ fn proof(
         }
         Violation::NoVersionOrder => Vec::new(),
     };
+
     operations.push(operation);
     operations.sort_unstable();
     operations.dedup();
