@@ -1,4 +1,4 @@
-// Takes the screenshots of the README, ARCHITECTURE.md and the manual from the newest built page, by
+// Takes the screenshots of the README, CONTRIBUTING.md and the manual from the newest built page, by
 // following the manual's own steps and texts. The Chinese ones need a CJK font. It fails if a mark
 // is missing.
 //

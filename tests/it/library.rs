@@ -1,4 +1,5 @@
 //! The crates as dependencies of another project: they work, and they bring no web framework.
+//! Among themselves, they keep to their layers.
 
 use std::collections::BTreeSet;
 use std::fs;
@@ -6,6 +7,7 @@ use std::path::Path;
 use std::process::Command;
 
 use serde_json::Value;
+use splitbrain_testkit::repo_path;
 use tempfile::TempDir;
 
 const ROOT: &str = env!("CARGO_MANIFEST_DIR");
@@ -99,12 +101,17 @@ fn assert_no_web_framework(packages: &BTreeSet<String>) {
     }
 }
 
-fn root_package() -> Value {
+/// The workspace's packages, as their manifests declare them.
+fn packages() -> Vec<Value> {
     let arguments = ["metadata", "--offline", "--no-deps", "--format-version", "1"];
     let metadata = stdout(cargo(Path::new(ROOT)).args(arguments));
     let metadata: Value = serde_json::from_str(&metadata).expect("JSON");
-    let mut packages = metadata["packages"].as_array().expect("a list").iter();
-    packages.find(|package| package["name"] == "splitbrain").expect("the root package").clone()
+    metadata["packages"].as_array().expect("a list").clone()
+}
+
+fn root_package() -> Value {
+    let mut packages = packages().into_iter();
+    packages.find(|package| package["name"] == "splitbrain").expect("the root package")
 }
 
 fn cargo(folder: &Path) -> Command {
@@ -118,6 +125,31 @@ fn stdout(command: &mut Command) -> String {
     let output = command.output().unwrap_or_else(|error| panic!("{command:?}: {error}"));
     assert!(output.status.success(), "{command:?}\n{}", String::from_utf8_lossy(&output.stderr));
     String::from_utf8(output.stdout).expect("UTF-8")
+}
+
+/// Nor may the visualizer reach an extra through a program or a test kit.
+#[test]
+fn the_visualizer_depends_on_no_extra() {
+    let is_above_visualizer = |folder: &Path| {
+        let above = ["crates/extras", "crates/page", "crates/render", "crates/testing"];
+        folder == Path::new(ROOT) || above.iter().any(|it| folder.starts_with(repo_path(it)))
+    };
+
+    let mut checked = Vec::new();
+    for package in packages() {
+        let manifest = Path::new(package["manifest_path"].as_str().expect("a path"));
+        if is_above_visualizer(manifest.parent().expect("a folder")) {
+            continue;
+        }
+        for dependency in package["dependencies"].as_array().expect("a list") {
+            let is_above =
+                dependency["path"].as_str().map(Path::new).is_some_and(is_above_visualizer);
+            let (name, used) = (&package["name"], &dependency["name"]);
+            assert!(dependency["kind"] == "dev" || !is_above, "{name} depends on {used}");
+        }
+        checked.push(package["name"].clone());
+    }
+    assert!(checked.contains(&"splitbrain-narration".into()), "{checked:?}");
 }
 
 mod thorough {

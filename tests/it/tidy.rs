@@ -23,9 +23,10 @@ const NOT_FOR_PROTOCOLS: &[&str] = &[
 /// From the lowest.
 const PAGE_LAYERS: [&[&str]; 4] = [&["state"], &["ui"], &["features", "tools"], &["shell"]];
 
-/// The modules of the narration that may look into a text: for highlighting and roles, and for
-/// the markers in users' stories.
-const READ_NOTES: [&str; 2] = ["::reading", "::markers"];
+/// The one module that may look into a note, for highlighting and roles.
+const READS_NOTES: &str = "notes::reading";
+
+const WORDS_PER_MAP: usize = 1_500;
 
 const LINES_PER_FUNCTION: usize = 70;
 const COLUMNS: usize = 100;
@@ -94,7 +95,7 @@ fn the_narration_does_not_take_its_own_text_apart() {
         let writes_notes = module.starts_with("crates/narration/src")
             || module.starts_with("crates/presentation/src::notes")
             || ["::remarks", "::refusals", "::view::text"].iter().any(|it| module.ends_with(it));
-        if writes_notes && !READ_NOTES.iter().any(|it| module.ends_with(it)) {
+        if writes_notes && !module.ends_with(READS_NOTES) {
             let code = source.code.split("#[cfg(test)]").next().unwrap_or_default();
             let lines = text_surgery(code).into_iter();
             wrong.extend(lines.map(|line| format!("{}:{line}", source.path.display())));
@@ -124,19 +125,27 @@ fn languages_kept_apart_are_found() {
     assert!(languages_apart("match lang {\n    Lang::Zh => text.zh,\n}\n\"是\"").is_empty());
 }
 
-/// `ARCHITECTURE.md` tells where to find things, so they have to be there.
+/// These tell where to find things, so the things have to be there.
 #[test]
-fn the_map_names_files_that_exist() {
+fn the_maps_name_files_that_exist() {
+    let tops = ["crates/", "tests/", "src/", "tools/", "docs/", "www/"];
+    let mut wrong = Vec::new();
+    // The guide to the tests also names commands, and files of other projects.
+    for (file, tops) in [("ARCHITECTURE.md", &tops[..]), ("tests/README.md", &tops[..2])] {
+        let map = fs::read_to_string(file).expect("a map");
+        let quoted = map.split('`').skip(1).step_by(2);
+        let paths = quoted.filter(|quoted| tops.iter().any(|top| quoted.starts_with(top)));
+        let missing = paths.filter(|path| !Path::new(path).exists());
+        wrong.extend(missing.map(|path| format!("{file}: {path}")));
+    }
+    report("paths without a file", &wrong);
+}
+
+#[test]
+fn the_map_stays_short() {
     let map = fs::read_to_string("ARCHITECTURE.md").expect("the map");
-    let quoted = map.split('`').skip(1).step_by(2);
-    let paths = quoted.filter(|quoted| {
-        ["crates/", "src/", "tests/", "tools/", "docs/", "www/"]
-            .iter()
-            .any(|top| quoted.starts_with(top))
-    });
-    let wrong: Vec<String> =
-        paths.filter(|path| !Path::new(path).exists()).map(String::from).collect();
-    report("paths in ARCHITECTURE.md without a file", &wrong);
+    let words = map.split_whitespace().count();
+    assert!(words <= WORDS_PER_MAP, "{words} words: move a detail to the comment of its module");
 }
 
 #[test]

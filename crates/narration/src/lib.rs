@@ -1,6 +1,13 @@
-//! The notes shown beside a run, each attached to an event. The author's notes apply up to the
-//! first event that differs from the author's run. From there on, notes are generated from the
-//! run's own events. A user's own notes stand among generated ones from the start.
+//! Explains a run with notes, each attached to an event. The author's notes apply up to the first
+//! event that differs from the author's run. From there on, notes are generated from the run's own
+//! events. A user's own notes stand among generated ones from the start.
+//!
+//! Start with [`story::telling`], which tells a whole run. [`highlights`] picks the events that get
+//! a note, [`answer`] sums the run up, and [`story::explanation`] gathers all that takes reruns.
+//! [`pace`] maps simulated time to real time.
+//!
+//! Counts come from the items that the cluster shows, so that a note agrees with the picture. A
+//! note is a list of sentences until it is drawn, and no code here takes its own text apart.
 
 pub mod answer;
 pub mod blame;

@@ -1,9 +1,13 @@
-//! Turns simulated runs into plain data and text: what each node shows, the notes that explain a
-//! run, verdicts and exports. The page draws this data, and the command line prints it.
+//! Turns simulated runs into plain data and text: what each node shows, events, verdicts and
+//! exports. The page draws this data, and the command line prints it. `splitbrain-narration`
+//! explains a run.
 //!
 //! To read a run, start with [`player::Player`], which [`playback::Playback`] implements for every
-//! protocol, and [`narration::tell_run`] for its notes. To show a protocol of your own, start with
-//! [`protocol_view::ProtocolView`], the data in [`shown`], and the optional traits in [`views`].
+//! protocol. [`run_views`] has what only some runs have. The data is grouped by subject, as in
+//! [`cluster`], [`events`], [`clients`] and [`verdict`].
+//!
+//! To show a protocol of your own, start with [`protocol_view::ProtocolView`], the data in
+//! [`shown`], and the optional traits in [`views`].
 
 pub mod clients;
 pub mod cluster;

@@ -1,4 +1,7 @@
 //! How a text refers to a unit of work, such as a transaction.
+//!
+//! Programs and readers get different words. Event texts, exports and `--json` always name a
+//! transaction; pictures and sentences do so only if the run has several.
 
 /// Only a protocol that has units of work words its texts differently for these.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

@@ -1,4 +1,7 @@
 //! Summaries that let an observer look only at the node that an event has changed.
+//!
+//! They keep long runs fast. A summary is left out when states are compared, and gives the same
+//! findings as the full scan that the model checker uses.
 
 use std::cmp::Ordering;
 use std::fmt::{self, Debug};

@@ -2,6 +2,8 @@
 //!
 //! What a user writes in a scenario's text or in the page is the same for both languages, unlike
 //! the gallery's notes and generated ones.
+//!
+//! A user's story stores only its written notes. The others are generated.
 
 use splitbrain_base::lang::LocalizedText;
 

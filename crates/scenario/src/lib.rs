@@ -5,6 +5,9 @@
 //! Start with [`scenario::Scenario`] and [`validate::ValidScenario`]. [`link::encode`] and
 //! [`link::decode`] write and read links, and [`file::to_json`] and [`file::from_json`] files. A
 //! protocol lists its scenarios by implementing [`gallery::Gallery`].
+//!
+//! The simulator's types are not serialised. Links and files have formats of their own, so that old
+//! ones stay readable. The ids of properties never change either, because programs match on them.
 
 #![warn(clippy::disallowed_macros, clippy::disallowed_types)]
 

@@ -1,5 +1,7 @@
 //! How links and files store a story: as plain notes. Choices follow their question, and marks in
 //! brackets stand for the rest. Older versions show these notes as they are.
+//!
+//! Only the codecs know the marks. All other code reads the fields of `Story` and `StoryNote`.
 
 use splitbrain_base::lang::LocalizedText;
 use splitbrain_sim::time::Time;

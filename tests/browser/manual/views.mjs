@@ -17,7 +17,7 @@ const CLUSTER = ".stage .cluster";
 const TIMELINE = ".timeline-box";
 
 /**
- * The picture of ARCHITECTURE.md, which has no Chinese twin.
+ * The picture of CONTRIBUTING.md, which has no Chinese twin.
  * @type {View}
  */
 export const TERMS = {

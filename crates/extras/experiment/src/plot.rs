@@ -1,5 +1,5 @@
 //! What the plots show, as plain data, and how the keyboard moves through it. Their geometry is in
-//! `layout::plots`, and their components are in `draw::plots`.
+//! `splitbrain-plots`, with their components.
 
 use splitbrain_base::lang::Lang;
 use splitbrain_base::text;

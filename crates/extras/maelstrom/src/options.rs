@@ -1,4 +1,7 @@
 //! The options of a test, with Maelstrom's names and defaults.
+//!
+//! A recording is replayed by simulating it, so whatever changes the events of a test needs a new
+//! [`Epoch`].
 
 use std::fmt;
 use std::str::FromStr;

@@ -1,4 +1,5 @@
-//! The plots of an experiment. A plot fills the width of its container and picks its own height.
+//! The plots of an experiment, and the curves of a script's table. [`mod@layout`] has their
+//! geometry. A plot fills the width of its container and picks its own height.
 //!
 //! For keyboards and screen readers it is a slider over the ranks of the runs, followed by a table
 //! of its numbers.

@@ -15,6 +15,8 @@
 //! assert_eq!(reaction.end, Some(End::Exited(0)));
 //! # Ok::<(), Box<dyn std::error::Error>>(())
 //! ```
+//!
+//! An engine's fuel never affects a clock or the schedule, which is why the engines agree.
 
 #![warn(missing_docs)]
 #![warn(clippy::disallowed_macros, clippy::disallowed_types)]

@@ -1,5 +1,6 @@
 //! The counts of a run: whose replies a node has counted, and why each other one is missing. They
-//! are those that the nodes [show](splitbrain_presentation::shown::Count), so notes and pictures agree.
+//! are those that the nodes [show](splitbrain_presentation::shown::Count), so notes and
+//! pictures agree.
 
 mod absence;
 mod words;

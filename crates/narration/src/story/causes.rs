@@ -1,4 +1,6 @@
 //! Tests the possible causes of a violation or a takeover, by running the scenario without each.
+//!
+//! A note names a fault or a broken rule as a cause only after such a rerun.
 
 use splitbrain_base::lang::Lang;
 use splitbrain_presentation::player::{FaultOutcome, ParamText};

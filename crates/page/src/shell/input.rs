@@ -1,4 +1,10 @@
 //! Hands a link or a file to the feature that can open it.
+//!
+//! `browser/location.rs` turns the fragment into `Msg::LinkArrived`. The name of a story usually
+//! opens at once, and an intact link or a sandbox with the small chunk `links`
+//! (`features/sharing/arrival.rs`). For any other link, `catalog::decode_link` returns a
+//! `ValidScenario` or names the chunk to download first, and `catalog::open_sides` starts the
+//! player.
 
 use splitbrain_base::chunk::File;
 use splitbrain_base::localized;

@@ -1,4 +1,6 @@
 //! What joins the features: the router, the store, the layout, the chunks and the browser.
+//!
+//! A message that is dispatched during a command waits for its turn.
 
 pub mod app;
 #[cfg(all(browser, not(test)))]

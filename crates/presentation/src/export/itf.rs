@@ -1,6 +1,9 @@
 //! Export as an ITF trace: the state of every node after each event, the messages in flight, and
 //! the properties violated so far, in the format of model checkers.
 //! Informal Systems, "ADR-015: Informal Trace Format in JSON".
+//!
+//! The fields of a protocol's state are printed by their names, so even the private ones are part
+//! of this format.
 
 use std::collections::BTreeSet;
 use std::fmt::Write;
@@ -64,6 +67,7 @@ fn state(player: &dyn Player, index: usize, event: &EventView, so_far: &SoFar) -
     let at = Moment { applied: event.index + 1, time: event.time };
     let cluster = player.cluster();
     let typed = |text: String| of_debug(&text, cluster);
+
     let looks = player.picture(at).nodes;
     let nodes = cluster.nodes.iter().zip(&looks).map(|(member, look)| {
         let [memory, disk] = player.simulation().debug_state(member.id, at).map(typed);
@@ -75,6 +79,7 @@ fn state(player: &dyn Player, index: usize, event: &EventView, so_far: &SoFar) -
         ]);
         [Json::text(&member.name), node]
     });
+
     let messages = so_far.in_flight.iter().filter_map(|id| {
         let name = player.message(*id)?.name;
         let node = |index: usize| cluster.nodes.get(index).map(|node| Json::text(&node.name));
@@ -84,6 +89,7 @@ fn state(player: &dyn Player, index: usize, event: &EventView, so_far: &SoFar) -
             ("content", typed(player.simulation().debug_message(*id))),
         ]))
     });
+
     Json::object(vec![
         ("#meta", Json::object(vec![("index", Json::Whole(index as u64))])),
         (VARS[0], bigint(event.time.us())),

@@ -1,4 +1,6 @@
 //! The verdict on a finished run, for everything that passes or fails one.
+//!
+//! A property holds only with evidence from its observer or from the clients' history.
 
 use splitbrain_base::lang::{Lang, LocalizedText, StaticText};
 use splitbrain_base::localized;

@@ -1,5 +1,5 @@
 //! Client histories of real systems: [`read`] parses their files, and [`view`] judges them and
-//! explains the verdicts.
+//! explains the verdicts. [`layout`] has the geometry of their pictures.
 
 pub mod controls;
 pub mod layout;

@@ -1,4 +1,7 @@
 //! The browser: the only layer that names web_sys, js_sys and wasm_bindgen.
+//!
+//! It mounts `shell::app`. In a worker, the same program starts in `worker.rs`. Until it has
+//! arrived, `www/boot.js` shows `www/front-page.html` in its place.
 
 pub(crate) mod animation;
 mod api;
