@@ -425,7 +425,7 @@ pub(crate) fn open_alone(scenario: &ValidScenario) -> Result<Played, ScenarioErr
     Ok(Played { part, player })
 }
 
-/// Makes a player like [`open_alone`], before all of the player's code has loaded. `deferred` gives
+/// Makes a player like `open_alone`, before all of the player's code has loaded. `deferred` gives
 /// access to the code that loads later.
 pub fn open_deferring(
     scenario: &ValidScenario,

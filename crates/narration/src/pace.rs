@@ -1,6 +1,6 @@
 //! The pace of playing through: a piecewise linear map between simulated and real time.
 //!
-//! A typical message flies for [`FLIGHT_MS`], a quiet stretch takes at most [`QUIET_MS_MAX`], and
+//! A typical message flies for `FLIGHT_MS`, a quiet stretch takes at most `QUIET_MS_MAX`, and
 //! the run slows down so that each note can be read before the next one replaces it.
 
 use splitbrain_presentation::cluster::grid_threshold::shows_grid;

@@ -169,7 +169,7 @@ fn take_bottom(room: &mut Rect, height: f64) -> Rect {
 }
 
 impl Frame {
-    /// Divides a box that is at least as high as [`Contents::least_height_in_page`].
+    /// Divides a box that is at least as high as `Contents::least_height_in_page`.
     pub fn new(contents: &Contents, size: Size) -> Frame {
         let mut frame = Frame { size, is_narrow: size.width < WIDE_MIN, ..Frame::default() };
         let room = Rect::new(MARGIN, 0.0, size.width - 2.0 * MARGIN, size.height);
