@@ -9,8 +9,8 @@ use splitbrain_layout::axes::Axes;
 use splitbrain_layout::diagram::annotated::overlay_with;
 use splitbrain_layout::lane_bars::{self, BarEnd, OperationBar, ProofLine, Shown};
 use splitbrain_layout::lane_overlay::Overlay;
-use splitbrain_presentation::lanes::order::order;
-use splitbrain_presentation::lanes::verdict::{JudgedLanes, Promise, Status};
+use splitbrain_presentation::events::lanes::order::order;
+use splitbrain_presentation::events::lanes::verdict::{JudgedLanes, Promise, Status};
 use splitbrain_presentation::player::{Moment, Player, Window};
 use splitbrain_timeline::Timeline;
 use splitbrain_timeline::overlay::{annotations, linearization, witness};
@@ -161,6 +161,7 @@ pub fn operation(id: &str, bar: &OperationBar) -> Html {
         bar.is_unjudged.then_some("unjudged")
     );
     let ends = bar.end_lines();
+
     html! {
         <g key={bar.operation} {class}>
             <rect

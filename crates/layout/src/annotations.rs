@@ -2,7 +2,7 @@
 //! between bars. The scene places their labels.
 
 use splitbrain_base::lang::{Lang, LocalizedText};
-use splitbrain_presentation::lanes::HeldSpan;
+use splitbrain_presentation::events::lanes::HeldSpan;
 use splitbrain_presentation::player::{MessageEnd, MessageView};
 use splitbrain_presentation::script::marks::{MarkedNote, Marks, NoteMark};
 use splitbrain_sim::protocol::NodeId;
@@ -98,6 +98,7 @@ impl Annotations {
                 NoteMark::Arrow { from, to, label } => annotator.arrow(note, [from, to], label),
             }
         }
+
         let mut done = annotator.done;
         for message in messages {
             if let Ok(index) = marks.words.binary_search_by_key(&message.id, |(id, _)| *id) {
@@ -254,7 +255,7 @@ impl Annotator<'_> {
 
 #[cfg(test)]
 mod tests {
-    use splitbrain_presentation::lanes::{At, Holding};
+    use splitbrain_presentation::events::lanes::{At, Holding};
     use splitbrain_sim::fault::MessageName;
     use splitbrain_sim::time::Time;
 

@@ -1,7 +1,7 @@
 //! The hash ring in a box: positions on the circle, and its arcs by owner.
 
-pub use splitbrain_presentation::ring_data::{OWNER_HUES, OwnerStyle, dress};
-use splitbrain_presentation::ring_data::{RingPicture, RingPoint};
+pub use splitbrain_presentation::topics::ring_data::{OWNER_HUES, OwnerStyle, dress};
+use splitbrain_presentation::topics::ring_data::{RingPicture, RingPoint};
 use splitbrain_sim::protocol::NodeId;
 
 use crate::{Point, Rect, Size};
@@ -124,6 +124,7 @@ pub fn arcs(map: &RingMap, picture: &RingPicture) -> Vec<Arc> {
             .map(|(index, point)| arc(points, index, *point))
             .collect();
     }
+
     let pixels = map.circumference().ceil().max(1.0) as u32;
     let mut arcs: Vec<Arc> = Vec::new();
     let mut next = 0;
@@ -147,6 +148,7 @@ pub fn arcs(map: &RingMap, picture: &RingPicture) -> Vec<Arc> {
             }),
         }
     }
+
     arcs
 }
 

@@ -1,7 +1,8 @@
 //! A list that only grows, and whose copies share what they have in common. A node puts a copy of
 //! its log into each write to its disk, and the recording of a run keeps many of those.
 
-use std::fmt::{self, Debug};
+use std::fmt;
+use std::fmt::Debug;
 use std::hash::{Hash, Hasher};
 use std::ops::Range;
 use std::sync::Arc;

@@ -2,7 +2,8 @@
 //! request, and the recording of a run keeps many copies of each node.
 
 use std::cmp::Ordering;
-use std::fmt::{self, Debug};
+use std::fmt;
+use std::fmt::Debug;
 use std::hash::{Hash, Hasher};
 use std::sync::Arc;
 

@@ -6,24 +6,26 @@ use splitbrain_draw::figure::player::{self as drawn, Frame, PlayerFigure, SavedP
 use splitbrain_draw::figure::{Drawings, FigureKind};
 use splitbrain_layout::Size;
 use splitbrain_layout::font::Font;
-use splitbrain_presentation::hidden::{Hidden, Sign};
-use splitbrain_presentation::lanes::Clients;
-use splitbrain_presentation::narration::Narration;
-use splitbrain_presentation::narration::answer::Answer;
-use splitbrain_presentation::narration::words::property_name;
-use splitbrain_presentation::player::{Moment, Player};
-use splitbrain_presentation::writer_names::named_note;
+use splitbrain_narration::Narration;
+use splitbrain_narration::answer::Answer;
+use splitbrain_narration::story::cues::{
+    is_told_by_timeline, notes_on_side, scenes_on_side, with_answers,
+};
+use splitbrain_narration::story::{figure_notes, telling_moment};
+use splitbrain_presentation::cluster::hidden::{Hidden, Sign};
+use splitbrain_presentation::events::lanes::Clients;
+use splitbrain_presentation::player::{Moment, Player, moment_at};
+use splitbrain_presentation::text::words::property_name;
+use splitbrain_presentation::text::writer_names::named_note;
 use splitbrain_scenario::comparison::SIDES_MAX;
 use splitbrain_scenario::scenario::Scenario;
 use splitbrain_sim::protocol::PropertyKind;
 use splitbrain_sim::time::Time;
 use splitbrain_timeline::axis::Axis;
 
-use crate::display::{DisplayOptions, moment_at};
+use crate::display::DisplayOptions;
 use crate::options::Options;
 use crate::picture::Picture;
-use crate::story::cues::{is_told_by_timeline, notes_on_side, scenes_on_side, with_answers};
-use crate::story::{figure_notes, telling_moment};
 use crate::words::{Setting, rules_off, side_title};
 use crate::{animation, rows};
 
@@ -189,6 +191,7 @@ impl<'a> Playing<'a> {
     pub fn figure(&self, drawings: Drawings) -> PlayerFigure<'a> {
         let Playing { lang, display, end, .. } = *self;
         let first = &self.sides[0];
+
         // A script has no ring, and asking would replay it.
         let has_ring = |side: &Side| {
             side.player.script().is_none()
@@ -199,13 +202,16 @@ impl<'a> Playing<'a> {
             view if view != "topology" && self.sides.iter().all(has_ring) => FigureKind::Ring,
             _ => FigureKind::Cluster,
         };
+
         let has_rules = self.sides.len() == 1 && !self.hidden().has(Sign::Tools);
         let alone = if has_rules { first.scenario } else { None };
+
         // They are too many for pictures.
         let has_rows = self.sides.len() > SIDES_MAX && self.sides.iter().all(Side::can_be_row);
         let is_sequence = self.view() == "spacetime"
             && !has_rows
             && Axis::of(first.player, display.axis) == Axis::Rows;
+
         let story = first.scenario.map(|scenario| &scenario.story);
         let has_title = !display.hides_title && !display.is_picture_alone;
         let title = if has_title { story.map_or("", |story| story.title.get(lang)) } else { "" };
@@ -213,6 +219,7 @@ impl<'a> Playing<'a> {
         let has_notes_in_rows = is_sequence
             && story.is_some_and(|story| story.has_notes())
             && self.narration.difference.is_none();
+
         PlayerFigure {
             sides: self.drawn_sides(),
             has_rows,

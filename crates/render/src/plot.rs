@@ -2,13 +2,13 @@
 
 use splitbrain_base::lang::LocalizedText;
 use splitbrain_base::text;
-use splitbrain_draw::plots::PlotFigure;
 use splitbrain_experiment::findings::{companions, notes};
 use splitbrain_experiment::plot::{PlotData, PlotKind};
 use splitbrain_experiment::statistics::Statistic;
 use splitbrain_experiment::summary::Summary;
 use splitbrain_experiment::table::Table;
 use splitbrain_experiment::valid::ValidExperiment;
+use splitbrain_plots::PlotFigure;
 use splitbrain_presentation::measures::{Measure, Unit};
 use splitbrain_scenario::link::comments::without_comments;
 use splitbrain_sim::time::Time;
@@ -117,9 +117,11 @@ pub(crate) fn draw(
         },
         payload: &without_comments(experiment.link()),
     };
+
     if !options.is_player() {
         return Ok(figure.svg());
     }
+
     let height = if options.display.is_picture_alone { PLOT_HEIGHT } else { PLAYER_HEIGHT };
     let runs = (experiment.seeds().count() * experiment.settings().len()).to_string();
     let runs = text!(options.lang, "{runs} runs", "{runs} 次运行");

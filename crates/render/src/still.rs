@@ -4,20 +4,20 @@ use splitbrain_base::lang::Lang;
 use splitbrain_base::text;
 use splitbrain_draw::figure::{Drawings, Figure, FigureKind, sides};
 use splitbrain_draw::timeline::image::{early_end, has_rows};
-use splitbrain_presentation::grid::GridChoice;
-use splitbrain_presentation::narration::scene::Scene;
-use splitbrain_presentation::narration::{Narration, Note};
-use splitbrain_presentation::player::Moment;
+use splitbrain_narration::Narration;
+use splitbrain_narration::story::cues::{key_time, notes_on_side, scenes_on_side};
+use splitbrain_narration::story::last_fault::time_with_fault;
+use splitbrain_presentation::cluster::grid::GridChoice;
+use splitbrain_presentation::notes::Note;
+use splitbrain_presentation::notes::scene::Scene;
+use splitbrain_presentation::player::{Moment, moment_at};
 use splitbrain_scenario::scenario::Scenario;
 use splitbrain_sim::time::Time;
 use splitbrain_timeline::axis::{Axis, LANES_MAX, lanes_fit};
 
-use crate::display::moment_at;
 use crate::options::{Options, View};
 use crate::picture::Picture;
 use crate::player::Side;
-use crate::story::cues::{key_time, notes_on_side, scenes_on_side};
-use crate::story::last_fault::time_with_fault;
 use crate::words::{Setting, rules_off, side_title};
 
 /// The most rows of arrows in the image of a run without notes.
@@ -55,6 +55,7 @@ impl Still<'_> {
         let Still { title, payload, from, is_asked, .. } = *self;
         let (lang, width, of) = (options.lang, options.width.into(), self.kind(options));
         let is_timeline = of == FigureKind::Spacetime;
+
         let key = match self.told {
             Some((scenario, narration)) if !is_asked && !is_timeline => {
                 key_time(narration, scenario)
@@ -63,6 +64,7 @@ impl Still<'_> {
             _ => None,
         };
         let at = key.map_or(self.at, |time| moment_at(self.sides[0].player, time));
+
         let sides = if is_timeline { self.sides } else { &self.sides[..1] };
         let captions = Vec::from_iter((0..sides.len()).map(|side| self.captions(side, of, lang)));
         let mut figures = Vec::new();
@@ -87,6 +89,7 @@ impl Still<'_> {
                 payload,
             });
         }
+
         let is_whole = is_asked || from > Time::ZERO || !is_timeline;
         let ends: Vec<_> =
             figures.iter().map(|it| if is_whole { None } else { shortened(it) }).collect();
@@ -95,6 +98,7 @@ impl Still<'_> {
                 (figure.at, figure.footnotes) = (*at, footnotes);
             }
         }
+
         let svg = match &figures[..] {
             [figure] => figure.svg_with(drawings),
             _ => sides::svg(&figures, width, title, drawings),

@@ -13,17 +13,17 @@ use splitbrain_sim::sort::sort_by_number;
 use splitbrain_sim::time::Time;
 use splitbrain_sim::world::network::{DiskConfig, Latency, Link, LinkConfig};
 
-use crate::comparison;
 use crate::fault_table::FaultParts;
 use crate::fault_table::field::Value;
 use crate::note_marks::stored_notes;
 use crate::numbering::Numbering;
-use crate::problem::TwinProblem;
-pub use crate::problem::{Place, Problem, Quantity, ScenarioError};
-use crate::problem::{TEXT_LEN_MAX, TWINS_MAX};
-use crate::registry::{self, Accepts, ProtocolInfo};
+use crate::problem::{TEXT_LEN_MAX, TWINS_MAX, TwinProblem};
+use crate::registry::{Accepts, ProtocolInfo};
 use crate::scenario::{Scenario, TimedRequest};
 use crate::writer_names::WriterNames;
+use crate::{comparison, registry};
+
+pub use crate::problem::{Place, Problem, Quantity, ScenarioError};
 
 pub const NODES_MAX: usize = 1_000;
 pub const FAULTS_MAX: usize = 10_000;

@@ -2,16 +2,18 @@
 //! messages, timers and requests. A reaction does no I/O: it returns effects, such as sending a
 //! message, setting a timer or writing to disk, and the simulator carries them out.
 
-use std::fmt::{self, Debug, Display};
+use std::fmt;
+use std::fmt::{Debug, Display};
 use std::hash::Hash;
 
 use crate::assumptions::Assumptions;
-pub use crate::node_id::NodeId;
 use crate::params::{ParamError, ParamSpec, Params};
 use crate::request_text::RequestText;
 use crate::script_hooks::ScriptHooks;
 use crate::time::Span;
 use crate::world_view::WorldView;
+
+pub use crate::node_id::NodeId;
 
 /// The bounds on every type that is part of a simulated state. Such values can be compared and
 /// hashed, so that the model checker recognises a state that it has already visited.

@@ -5,7 +5,8 @@ use splitbrain::lang::Lang;
 use splitbrain_draw::figure::Drawings;
 use splitbrain_draw::figure::player::{Layout, PlayerFigure};
 use splitbrain_layout::{Rect, Size};
-use splitbrain_render::display::{DisplayOptions, moment_at};
+use splitbrain_presentation::player::moment_at;
+use splitbrain_render::display::DisplayOptions;
 use splitbrain_render::player::{Playing, Side};
 use splitbrain_render::run::Run;
 use splitbrain_scenario_testkit::runs::{finished_sides, open};
@@ -70,8 +71,8 @@ fn a_figure_whose_height_is_given_has_no_overlap() {
 }
 
 mod thorough {
-    use splitbrain::presentation::grid::has_grid;
-    use splitbrain::presentation::narration::reading::named_nodes;
+    use splitbrain::presentation::cluster::grid::has_grid;
+    use splitbrain::presentation::notes::reading::named_nodes;
     use splitbrain_draw::figure::FigureKind;
     use splitbrain_render::options::{LANGS, Options, View};
 

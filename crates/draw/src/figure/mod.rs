@@ -17,13 +17,13 @@ use std::rc::Rc;
 use splitbrain_base::lang::Lang;
 use splitbrain_layout::font::FONT_FAMILY;
 use splitbrain_layout::{Rect, Size};
-use splitbrain_presentation::cluster_view::ClusterView;
-use splitbrain_presentation::diagram::hideable::HideableSet;
-use splitbrain_presentation::grid::GridChoice;
-use splitbrain_presentation::grid_threshold::shows_grid;
-use splitbrain_presentation::hidden::{Hidden, hide_in_view};
-use splitbrain_presentation::narration::Note;
-use splitbrain_presentation::narration::scene::{Scene, emphasized};
+use splitbrain_presentation::cluster::cluster_view::ClusterView;
+use splitbrain_presentation::cluster::grid::GridChoice;
+use splitbrain_presentation::cluster::grid_threshold::shows_grid;
+use splitbrain_presentation::cluster::hidden::{Hidden, hide_in_view};
+use splitbrain_presentation::events::diagram::hideable::HideableSet;
+use splitbrain_presentation::notes::Note;
+use splitbrain_presentation::notes::scene::{Scene, emphasized};
 use splitbrain_presentation::player::{Moment, Player};
 use splitbrain_sim::time::Time;
 use splitbrain_stage::plan::Arrangement;
@@ -44,7 +44,7 @@ use crate::surface::{Local, Surface, SurfaceHandle};
 use crate::svg::px;
 use crate::{lanes, logs, ring, stripe};
 
-pub(crate) const PALETTE: &str = include_str!("../../../../www/styles/base.css");
+pub const PALETTE: &str = include_str!("../../../../www/styles/base.css");
 const STYLES: &[&str] = &[
     PALETTE,
     include_str!("../../../../www/styles/drawings.css"),
@@ -249,9 +249,11 @@ impl Figure<'_> {
         for scene in &ended {
             scene.keep_in(&mut picture, self.player);
         }
+
         let mut view = ClusterView::new(self.player, &picture, self.at);
         hide_in_view(&mut view, self.hidden);
         let messages = Rc::new(cluster::shown_messages(self.player, &picture, self.at));
+
         let mut props = yew::props!(ClusterProps {
             surface: SurfaceHandle(Rc::new(Paper)),
             lang: self.lang,
@@ -268,6 +270,7 @@ impl Figure<'_> {
             told: emphasized(&ended),
             still: true,
         });
+
         let natural = || Stage::height(&props.plan(), self.width, ROW_STRETCH).max(CLUSTER_HEIGHT);
         props.size = (self.width, height.unwrap_or_else(natural));
         cluster::figure(&props)
@@ -282,7 +285,7 @@ fn stacked((upper, size): (Html, Size), (lower, below): (Html, Size)) -> (Html, 
 }
 
 /// The SVG file around a drawing.
-pub(crate) struct Document<'a> {
+pub struct Document<'a> {
     pub size: Size,
     /// The custom property with the background color.
     pub ground: &'a str,
@@ -292,7 +295,7 @@ pub(crate) struct Document<'a> {
 }
 
 impl Document<'_> {
-    pub(crate) fn svg(&self, drawing: &Html, styles: &[&str]) -> String {
+    pub fn svg(&self, drawing: &Html, styles: &[&str]) -> String {
         let sheet = Sheet::parse(styles);
         self.around(&with_own_ids(&write(drawing, &sheet, self.theme)), &sheet)
     }

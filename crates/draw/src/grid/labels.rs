@@ -2,9 +2,9 @@
 
 use splitbrain_base::lang::{Lang, StaticText};
 use splitbrain_base::text;
-use splitbrain_presentation::grid::rumor::{Direction, Focus, Hearing, Step};
-use splitbrain_presentation::grid::{Face, GridView};
-use splitbrain_presentation::membership::{Belief, Health};
+use splitbrain_presentation::cluster::grid::rumor::{Direction, Focus, Hearing, Step};
+use splitbrain_presentation::cluster::grid::{Face, GridView};
+use splitbrain_presentation::cluster::membership::{Belief, Health};
 use splitbrain_presentation::player::{ClusterInfo, Status};
 use splitbrain_sim::protocol::NodeId;
 use splitbrain_sim::time::Time;
@@ -101,6 +101,7 @@ pub fn groups(view: &GridView, lang: Lang) -> String {
 /// A node's true state, and then what its cell shows or what it has last heard.
 pub fn cell(cluster: &ClusterInfo, view: &GridView, node: NodeId, lang: Lang) -> String {
     let Some(look) = view.picture.nodes.get(node.index()) else { return String::new() };
+
     let mut parts = vec![name(cluster, node).to_string()];
     let face = view.faces[node.index()];
     if let Face::Role(role) = face {
@@ -110,6 +111,7 @@ pub fn cell(cluster: &ClusterInfo, view: &GridView, node: NodeId, lang: Lang) ->
         }
         parts.extend(look.shown.summary(lang));
     }
+
     let faults = [
         (look.status == Status::Crashed, CRASHED),
         (look.status == Status::Paused, PAUSED),
@@ -118,6 +120,7 @@ pub fn cell(cluster: &ClusterInfo, view: &GridView, node: NodeId, lang: Lang) ->
         (look.blocked.is_some(), BLOCKED),
     ];
     parts.extend(faults.iter().filter(|(holds, _)| *holds).map(|(_, it)| it.get(lang).into()));
+
     let told = match (&view.hearing, face, &view.spread) {
         (Some(hearing), ..) => Some(heard(cluster, hearing, lang)),
         (None, Face::Belief(held), Some(spread)) => {

@@ -7,13 +7,13 @@ use std::rc::Rc;
 
 use splitbrain_base::lang::Lang;
 use splitbrain_layout::Rect;
-use splitbrain_presentation::description::Description;
-use splitbrain_presentation::logs::explanation::{CellId, Explanation, explain};
-use splitbrain_presentation::logs::shown::add_logs;
-use splitbrain_presentation::logs::table::{CommitsAtCrashes, LogTable};
+use splitbrain_presentation::cluster::description::Description;
+use splitbrain_presentation::cluster::roles::TermKind;
 use splitbrain_presentation::player::{ClusterInfo, Moment, Player};
-use splitbrain_presentation::roles::TermKind;
 use splitbrain_presentation::shown::Item;
+use splitbrain_presentation::topics::logs::explanation::{CellId, Explanation, explain};
+use splitbrain_presentation::topics::logs::shown::add_logs;
+use splitbrain_presentation::topics::logs::table::{CommitsAtCrashes, LogTable};
 use splitbrain_stage::Stage;
 use splitbrain_stage::state::State;
 use yew::prelude::*;
@@ -80,6 +80,7 @@ impl Cells for LogCells {
     fn draw(&self, _: &Stage, state: &State, on_click: Option<&Callback<CellClick>>) -> Html {
         let Some(on_click) = on_click else { return Html::default() };
         let (table, mut rows) = (&self.table, Vec::new());
+
         for server in &table.logs.servers {
             let (node, mut shapes) = (server.node, Vec::new());
             for placed in state.nodes.get(node.index()).iter().flat_map(|it| &it.items) {
@@ -105,11 +106,13 @@ impl Cells for LogCells {
             let name = self.names[node.index()].clone();
             rows.push(html! { <g class="row" role="group" aria-label={name}>{ for shapes }</g> });
         }
+
         if let Some((room, first)) = state.earlier {
             let click = CellClick::Back(table.logs.longest().saturating_sub(first - 1));
             let target = Rect::around(room.centre(), HIT, HIT);
             rows.push(button(&target, strings::EARLIER.get(self.lang), None, on_click, click));
         }
+
         html! { <g class="logs">{ for rows }</g> }
     }
 

@@ -27,11 +27,10 @@ use splitbrain_layout::axes::{Axes, View};
 use splitbrain_layout::diagram::lanes::{GAP_MIN, LanePlan};
 use splitbrain_layout::diagram::{Detail, Highlight};
 use splitbrain_layout::{Point, Size};
-use splitbrain_presentation::diagram::content::{Content, Revealed};
-use splitbrain_presentation::diagram::overview::Overview;
-use splitbrain_presentation::narration::dead_end::DeadEnd;
-use splitbrain_presentation::narration::schedule::{Skip, TimeScale};
-use splitbrain_presentation::pace::folded_content;
+use splitbrain_presentation::events::diagram::content::{Content, Revealed};
+use splitbrain_presentation::events::diagram::overview::Overview;
+use splitbrain_presentation::notes::dead_end::DeadEnd;
+use splitbrain_presentation::notes::schedule::{Skip, TimeScale};
 use splitbrain_presentation::player::{ClusterInfo, Cone, Hue, MessageView, Player};
 use splitbrain_sim::protocol::NodeId;
 use splitbrain_sim::time::Time;
@@ -95,7 +94,7 @@ impl WindowRequest {
     pub fn answer(&self, player: &dyn Player) -> Content {
         let WindowRequest { from, to, marks_max, overview, revealed, folds, .. } = self;
         let mut content =
-            folded_content(player, overview, revealed, (*from, *to), *marks_max, folds);
+            Content::outside(folds, player, overview, revealed, (*from, *to), *marks_max);
         if self.lang == Lang::Zh {
             player.translate_records(&mut content.window);
         }
@@ -260,12 +259,14 @@ pub fn spacetime(props: SpacetimeProps) -> Html {
 fn use_spacetime(props: &SpacetimeProps) -> Html {
     let (element, layers) = (use_node_ref(), use_node_ref());
     let size = use_size(&props.surface, &element, props.size);
+
     let drag = use_mut_ref(DragState::default);
     let viewport = use_mut_ref(|| Viewport::new(props, size));
     let update = use_force_update();
     viewport.borrow_mut().follow(props, size, &drag.borrow());
     let view = viewport.borrow().view;
     let props = &SpacetimeProps { scale: viewport.borrow().scale.clone(), ..props.clone() };
+
     let wanted = WindowRequest::new(props, view, revealed(props));
     let content =
         use_memo((wanted, props.revision), |(wanted, _)| props.window.emit(wanted.clone()));
@@ -273,13 +274,16 @@ fn use_spacetime(props: &SpacetimeProps) -> Html {
     let diagram = use_memo((source, props.violation), |(source, violation)| {
         LaidOut::with_violation(source.clone(), *violation)
     });
+
     let (surface, scroller) = (props.surface.clone(), element.clone());
     use_effect_with(culprits_in_view(props, &diagram, size), move |corner| {
         corner.inspect(|corner| surface.scroll_to(&scroller, corner.x, corner.y));
     });
+
     let batches = use_memo((*diagram).clone(), timed::batches);
     let Size { width, height } = diagram.axes.size;
     let style = format!("width:{}px;height:{}px", px(width), px(height));
+
     let callbacks = PointerCallbacks {
         props,
         layers: &layers,
@@ -290,6 +294,7 @@ fn use_spacetime(props: &SpacetimeProps) -> Html {
     };
     let tells = props.told.as_ref().filter(|told| !told.is_empty()).map(|_| "tells");
     let class = classes!("spacetime", "drawing", props.down.then_some("down"), tells);
+
     html! {
         <div {class}>
             <div

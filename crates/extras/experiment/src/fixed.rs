@@ -66,7 +66,7 @@ fn others(scenario: &Scenario) -> [Fixed; 3] {
     };
     let time = |us| (print_time(Time(us)), VariableKind::Latency);
     let share = (scenario.network.default.duplication_ppm.to_string(), VariableKind::Loss);
-    let (forced, lazy) = (time(vary::mean_us(scenario.disk.force)), time(scenario.disk.lazy_us));
+    let (forced, lazy) = (time(scenario.disk.force.mean_us()), time(scenario.disk.lazy_us));
     [
         fixed(Other::Duplication, "net.dup", ("Message duplication", "消息重复率"), share),
         fixed(Other::ForcedWrite, "disk.forced", ("Forced write (ms)", "强制写入（毫秒）"), forced),
@@ -97,10 +97,12 @@ impl Fixed {
             *ties_spread = true;
             return Ok(());
         }
+
         let is_instant =
             matches!(self.other, Some(Other::ForcedWrite | Other::LazyWrite)) && text == "0";
         let value = (!is_instant).then(|| vary::axis_value(&self.variable, text)).transpose()?;
         let number = value.as_ref().and_then(|value| value.number).unwrap_or(0);
+
         match self.other {
             Some(Other::Duplication) => {
                 let network = &mut scenario.network;

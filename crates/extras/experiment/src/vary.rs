@@ -64,6 +64,7 @@ pub fn variables(
         }
     });
     let mut variables: Vec<Variable> = params.collect();
+
     let constants = protocols.script(scenario).map(|script| script.constants).unwrap_or_default();
     for (name, value) in constants {
         let prefix = if [LATENCY, LOSS].contains(&&*name) { CONSTANT_PREFIX } else { "" };
@@ -71,8 +72,9 @@ pub fn variables(
         let present = value.trim_matches(['"', '\'']).to_string();
         variables.push(Variable { key, title, present, kind: VariableKind::Constant(name) });
     }
+
     let link = scenario.network.default;
-    let latency = print_time(Time(mean_us(link.latency)));
+    let latency = print_time(Time(link.latency.mean_us()));
     let network = [
         (LATENCY, ("Mean latency (ms)", "平均延迟（毫秒）"), latency, VariableKind::Latency),
         (LOSS, ("Message loss", "丢包率"), link.loss_ppm.to_string(), VariableKind::Loss),
@@ -82,6 +84,7 @@ pub fn variables(
         let key = format!("{}{name}", if is_taken { NETWORK_PREFIX } else { "" });
         variables.push(Variable { key, title: LocalizedText::new(en, zh), present, kind });
     }
+
     Ok(variables)
 }
 
@@ -156,6 +159,7 @@ pub(crate) fn axis_value(variable: &Variable, text: &str) -> Result<AxisValue, E
         position: None,
         ..ExperimentError::expected(KEY, span, en, zh)
     };
+
     let (label, number) = match variable.kind {
         VariableKind::Latency => {
             let us = parse_time(span).ok().map(Time::us);
@@ -207,6 +211,7 @@ pub(crate) fn apply(
             VariableKind::Latency | VariableKind::Loss => {}
         }
     }
+
     let mut has_new_requests = false;
     if !constants.is_empty() {
         scenario = protocols.with_constants(&scenario, &constants)?;
@@ -218,6 +223,7 @@ pub(crate) fn apply(
             scenario.requests = new.scenario.requests;
         }
     }
+
     let varied = protocols.make(&scenario)?.cluster();
     let nodes = Renumbering::new(cluster, &varied).with_twins(&side.faults, varied.nodes.len());
     if !has_new_requests {
@@ -227,6 +233,7 @@ pub(crate) fn apply(
     scenario.faults =
         side.faults.iter().map(|timed| nodes.fault(timed)).collect::<Result<_, _>>()?;
     scenario.network = nodes.network(&scenario.network);
+
     for (variable, value) in values {
         match (&variable.kind, value.number) {
             (VariableKind::Latency, Some(us)) => scale_latency(&mut scenario.network, us)?,
@@ -237,17 +244,9 @@ pub(crate) fn apply(
     Ok(scenario)
 }
 
-pub fn mean_us(latency: Latency) -> u64 {
-    match latency {
-        Latency::Fixed { us } => us,
-        Latency::Uniform { min_us, max_us } => (min_us + max_us).div_ceil(2),
-        Latency::Exponential { min_us, mean_us } => min_us + mean_us,
-    }
-}
-
 /// Scales all links by one factor, so that the default link gets this mean.
 fn scale_latency(network: &mut Network, to_us: u64) -> Result<(), ExperimentError> {
-    let from_us = mean_us(network.default.latency);
+    let from_us = network.default.latency.mean_us();
     if from_us == 0 {
         return Err(ExperimentError::new(
             KEY,

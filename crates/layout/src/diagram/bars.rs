@@ -1,9 +1,9 @@
 //! Bars on the lanes: roles, client requests, held values and leases, and periods of downtime.
 
 use splitbrain_base::lang::{Lang, StaticText};
-use splitbrain_presentation::diagram::content::Content;
+use splitbrain_presentation::cluster::roles::{RoleSpan, RoleStyle};
+use splitbrain_presentation::events::diagram::content::Content;
 use splitbrain_presentation::player::{Band, BandKind, ClusterInfo};
-use splitbrain_presentation::roles::{RoleSpan, RoleStyle};
 use splitbrain_sim::protocol::NodeId;
 use splitbrain_sim::sort::sort_by_number;
 use splitbrain_sim::time::Time;
@@ -186,6 +186,7 @@ impl Occupied {
 pub(super) fn pieces(axes: &Axes, bars: &[Bar]) -> (Vec<Piece>, Occupied) {
     let mut order: Vec<usize> = (0..bars.len()).rev().collect();
     sort_by_number(&mut order, |index| bars[*index].kind.layer());
+
     let mut occupied = vec![Vec::<(f64, f64)>::new(); axes.lanes.len()];
     let mut pieces = Vec::new();
     let mut strips = Vec::new();
@@ -217,6 +218,7 @@ pub(super) fn pieces(axes: &Axes, bars: &[Bar]) -> (Vec<Piece>, Occupied) {
             pieces.push(Piece { bar: index, rect, is_covered: false });
         }
     }
+
     pieces.append(&mut strips);
     (pieces, Occupied(occupied))
 }

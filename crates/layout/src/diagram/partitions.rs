@@ -2,7 +2,7 @@
 //! groups.
 
 use splitbrain_base::lang::Lang;
-use splitbrain_presentation::diagram::overview::Partition;
+use splitbrain_presentation::events::diagram::overview::Partition;
 use splitbrain_presentation::player::{Band, BandKind};
 use splitbrain_sim::protocol::NodeId;
 
@@ -49,6 +49,7 @@ pub(super) fn tints_and_cracks(
     let (mut tints, mut cracks) = (Vec::new(), Vec::<Crack>::new());
     let plot = axes.plot();
     let (first, last) = if axes.down { (plot.left, plot.right) } else { (plot.top, plot.bottom) };
+
     for partition in partitions {
         let Some(along) = in_view(axes, period(axes, partition.from, partition.to)) else {
             continue;

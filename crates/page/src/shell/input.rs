@@ -1,4 +1,10 @@
 //! Hands a link or a file to the feature that can open it.
+//!
+//! `browser/location.rs` turns the fragment into `Msg::LinkArrived`. The name of a story usually
+//! opens at once, and an intact link or a sandbox with the small chunk `links`
+//! (`features/sharing/arrival.rs`). For any other link, `catalog::decode_link` returns a
+//! `ValidScenario` or names the chunk to download first, and `catalog::open_sides` starts the
+//! player.
 
 use splitbrain_base::chunk::File;
 use splitbrain_base::localized;
@@ -15,11 +21,10 @@ use splitbrain_scenario::link::repair::unescape;
 use splitbrain_scenario::names::unabbreviated;
 use splitbrain_scenario::text::script_file;
 
-use crate::features::imported_history::open::{self as history, is_history};
+use crate::features::editor;
 use crate::features::notices::problems;
 use crate::features::open::{fail, play_if_bare};
 use crate::features::sharing::import_export;
-use crate::features::{code, editor, imported_trace, servers};
 use crate::shell::chunks::{
     CODE, DECODER, EXPERIMENT, LANES, SERVERS, TEXT, TRACE_IMPORT, editing, loaded,
 };
@@ -27,6 +32,8 @@ use crate::state::imported_trace::Replay;
 use crate::state::model::{Model, Place};
 use crate::state::msg::{Cmd, NamedFile, Outcome};
 use crate::state::options::Layer;
+use crate::tools::imported_history::open::{self as history, is_history};
+use crate::tools::{code, imported_trace, servers};
 
 /// The start of the fragment in which `www/embed.js` hands over the text of its element.
 const ELEMENT_TEXT: &str = "#input=";
@@ -100,9 +107,11 @@ pub fn file(model: &mut Model, name: &str, bytes: &[u8]) -> Outcome {
     if binary_kind(bytes).is_some() || model.is_testing() && code::address::is_executable(bytes) {
         return Ok((loaded(&CODE)?.open_file)(model, name, bytes));
     }
+
     let named = [(name, decoded(bytes)?)];
     let open_history =
         |model: &mut Model| -> Outcome { Ok((loaded(&LANES)?.open_history)(model, &named)) };
+
     let cmds = match classify_decoded(name, &named[0].1) {
         InputKind::Steps(text) if model.layer() != Layer::Full => {
             (loaded(&TEXT)?.load)(model, &text)?
@@ -140,6 +149,7 @@ pub fn file(model: &mut Model, name: &str, bytes: &[u8]) -> Outcome {
             fail(model, problems::sentence(&invalid.refusal(name)), None, "")
         }
     };
+
     warn_of_replacements(model, &named);
     Ok(cmds)
 }

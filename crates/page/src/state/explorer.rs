@@ -3,10 +3,10 @@
 
 use std::rc::Rc;
 
-use splitbrain_draw::violation_shares::ViolationShare;
-use splitbrain_presentation::search_job::{
+use splitbrain_check::search_job::{
     Budget, Escape, Limits, Outcome, SearchReport, SearchRequest, SearchTask,
 };
+use splitbrain_sim::time::Time;
 
 /// The number of random continuations sampled from each moment, to find where a violation becomes
 /// inevitable.
@@ -111,6 +111,15 @@ pub struct Explorer {
     pub strip: Option<Rc<Vec<ViolationShare>>>,
 }
 
+/// The number of random futures that violate a property from a moment on.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct ViolationShare {
+    pub from: Time,
+    pub broken: u32,
+    pub of: u32,
+    pub escape: Escape,
+}
+
 /// A request to the explorer and its latest report.
 #[derive(Clone, PartialEq)]
 pub struct Task {
@@ -164,8 +173,6 @@ pub(crate) fn inevitable_from(
 
 #[cfg(test)]
 mod tests {
-    use splitbrain_sim::time::Time;
-
     use super::*;
 
     #[test]

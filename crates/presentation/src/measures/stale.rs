@@ -5,7 +5,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use splitbrain_judge::operation::Action;
 
-use crate::lanes::{ClientOperation, OperationEnd};
+use crate::events::lanes::{ClientOperation, OperationEnd};
 
 /// The number of stale reads among the operations, which are in the order of their invocations.
 pub(super) fn stale_reads(operations: &[ClientOperation]) -> u64 {
@@ -43,6 +43,7 @@ fn count_for_one_key(operations: &[&ClientOperation]) -> u64 {
             completed.extend(ended.map(|ended| (ended, begun)));
         }
     }
+
     completed.sort_unstable();
     // From here on, each entry has the latest invocation of any write completed by then.
     let mut latest = 0;
@@ -50,6 +51,7 @@ fn count_for_one_key(operations: &[&ClientOperation]) -> u64 {
         latest = latest.max(*begun);
         *begun = latest;
     }
+
     let is_stale = |read: &ClientOperation| {
         let (Action::Read(value), Some(answered)) = (read.access.action, read.answered()) else {
             return false;

@@ -7,11 +7,12 @@ use splitbrain_base::label::Label;
 use splitbrain_judge::operation::Value;
 use splitbrain_judge::session::Access;
 
-pub use crate::register_clients::log::{Entry, Log, ServerId, log_text, value_in};
 use crate::register_clients::log::{answer_text, question_text};
 use crate::register_clients::workload::OperationId;
 use crate::register_clients::{key_name, value_text};
 use crate::view::phrases::Phrases;
+
+pub use crate::register_clients::log::{Entry, Log, ServerId, log_text, value_in};
 
 /// The servers that must have a write before it is acknowledged. Only `ack=all` needs to know them;
 /// otherwise the list is empty.

@@ -6,10 +6,11 @@ use splitbrain_judge::operation::Value;
 use splitbrain_judge::session::Access;
 use splitbrain_sim::protocol::NodeId;
 
-pub use crate::register_clients::log::{Entry, Log, ServerId, log_text, value_in};
 use crate::register_clients::log::{answer_text, question_text};
 use crate::register_clients::workload::OperationId;
 use crate::register_clients::{key_name, value_text};
+
+pub use crate::register_clients::log::{Entry, Log, ServerId, log_text, value_in};
 
 /// The servers in their order, the head first. The version grows with each change.
 #[derive(Clone, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]

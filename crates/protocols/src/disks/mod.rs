@@ -29,6 +29,9 @@ pub mod secded;
 pub mod stories;
 pub mod view;
 
+use self::check::{Check, Reading};
+use self::code::{Code, CodeKind, Shards};
+use self::controller::Reaction;
 use splitbrain_sim::params::{ParamError, ParamSpec, Params};
 use splitbrain_sim::protocol::{
     Configured, Effects, Goal, NodeId, Observation, Property, Protocol, StateRows,
@@ -36,9 +39,7 @@ use splitbrain_sim::protocol::{
 use splitbrain_sim::request_text::RequestText;
 use splitbrain_sim::world_view::WorldView;
 
-use self::check::{Check, Reading};
-use self::code::{Code, CodeKind, Shards};
-use self::controller::Reaction;
+use crate::view::phrases::{PhrasedState, Phrases};
 
 pub use self::controller::{Controller, Metadata};
 pub use self::disk::Disk;
@@ -47,7 +48,6 @@ pub use self::messages::{
     Block, Coefficient, Failure, Io, Job, JobId, Message, Note, Request, Response, Timer,
 };
 pub use self::observer::{Finding, Observer};
-use crate::view::phrases::{PhrasedState, Phrases};
 
 /// No read returns a wrong value, and no repair or write is based on one. An error is allowed.
 pub(crate) const INTACT: Property = Property::safety("Intact");

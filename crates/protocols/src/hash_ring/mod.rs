@@ -117,17 +117,18 @@ use splitbrain_sim::time::Span;
 use splitbrain_sim::world_view::WorldView;
 
 use crate::hash_ring::arcs::ArcSet;
-pub use crate::hash_ring::convergence::views_agree;
 use crate::hash_ring::history::MembershipHistory;
 use crate::hash_ring::membership::{Delta, Entry, Status};
-pub use crate::hash_ring::messages::*;
-pub use crate::hash_ring::observer::{Finding, Observer};
-pub use crate::hash_ring::params::{Algorithm, ReplicaSeparation, WhenFull};
 use crate::hash_ring::stored_writes::StoredWrites;
 use crate::hash_ring::table::{Placement, PlacementCache};
 use crate::incremental::Uncompared;
 use crate::quorum::Quorum;
 use crate::view::phrases::{PhrasedState, Phrases};
+
+pub use crate::hash_ring::convergence::views_agree;
+pub use crate::hash_ring::messages::*;
+pub use crate::hash_ring::observer::{Finding, Observer};
+pub use crate::hash_ring::params::{Algorithm, ReplicaSeparation, WhenFull};
 
 const WEIGHT_MAX: u32 = 16;
 /// The index of “owns” among the rows of a node's memory.

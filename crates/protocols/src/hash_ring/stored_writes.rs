@@ -1,6 +1,7 @@
 //! The clients' writes on a node's disk, shared between the copies that each write makes of it.
 
-use std::fmt::{self, Debug};
+use std::fmt;
+use std::fmt::Debug;
 
 use splitbrain_sim::request_text::RequestText;
 

@@ -8,6 +8,7 @@ use splitbrain_sim::protocol::NodeId;
 use splitbrain_sim::request_text::RequestText;
 
 use crate::paxos_acceptor;
+
 pub use crate::paxos_acceptor::Ballot;
 
 pub type Proposal = paxos_acceptor::Proposal<RequestText>;

@@ -63,14 +63,15 @@ use splitbrain_sim::protocol::{
 use splitbrain_sim::request_text::RequestText;
 use splitbrain_sim::world_view::WorldView;
 
+use crate::quorum::{Quorum, majority};
+use crate::view::phrases::{PhrasedState, Phrases};
+
 pub use crate::paxos::acceptor::Acceptor;
 pub use crate::paxos::learner::Learner;
 pub use crate::paxos::messages::*;
 pub use crate::paxos::observer::{Finding, Observer, Who, best_reach};
 pub use crate::paxos::proposer::{PendingRequest, Phase, Proposer};
 pub use crate::paxos_acceptor::Adopt;
-use crate::quorum::{Quorum, majority};
-use crate::view::phrases::{PhrasedState, Phrases};
 
 /// Single-decree Paxos with its settings: the number of nodes in each role, and which rules are
 /// kept or broken.

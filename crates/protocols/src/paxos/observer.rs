@@ -19,8 +19,7 @@ use splitbrain_sim::request_text::RequestText;
 use splitbrain_sim::world_view::WorldView;
 
 use crate::evidence::Reported;
-use crate::incremental::Uncompared;
-use crate::incremental::{Incremental, NodeSet};
+use crate::incremental::{Incremental, NodeSet, Uncompared};
 use crate::paxos::duel::Duel;
 use crate::paxos::{Acceptor, Paxos, Proposal, Proposer, Role, State, Store};
 

@@ -54,6 +54,11 @@ use splitbrain_sim::request_text::RequestText;
 use splitbrain_sim::world_view::WorldView;
 
 use crate::incremental::Uncompared;
+use crate::pbft::recovered::Recovered;
+use crate::register_clients::{Answer, FRESH, LINEARIZABLE, PROGRESS};
+use crate::replicated_log::{EXACTLY_ONCE, Request, STATE_MACHINES, ServerId, commands};
+use crate::view::phrases::{PhrasedState, Phrases};
+
 pub use crate::pbft::client::Client;
 pub use crate::pbft::messages::{
     Certificate, Digest, Message, NewView, Proposal, Shared, Timer, ViewChange,
@@ -61,11 +66,7 @@ pub use crate::pbft::messages::{
 pub use crate::pbft::notes::Note;
 pub use crate::pbft::observer::{Finding, Seen, VALIDITY};
 pub use crate::pbft::params::Rules;
-use crate::pbft::recovered::Recovered;
 pub use crate::pbft::replica::{Record, Replica};
-use crate::register_clients::{Answer, FRESH, LINEARIZABLE, PROGRESS};
-use crate::replicated_log::{EXACTLY_ONCE, Request, STATE_MACHINES, ServerId, commands};
-use crate::view::phrases::{PhrasedState, Phrases};
 
 /// The configuration: sizes, timeouts, and the rules that may be turned off.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]

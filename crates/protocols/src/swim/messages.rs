@@ -1,6 +1,7 @@
 //! SWIM's messages, timers, requests and notes, and how they are printed.
 
-use std::fmt::{self, Display};
+use std::fmt;
+use std::fmt::Display;
 
 use splitbrain_sim::protocol::NodeId;
 

@@ -16,9 +16,10 @@ use splitbrain_catalog as catalog;
 use splitbrain_draw::figure::THEMES;
 use splitbrain_experiment::sweep::Sweep;
 use splitbrain_experiment::valid::ValidExperiment;
+use splitbrain_experiment_runs::measure_batch;
 use splitbrain_import::decode as decode_file;
 use splitbrain_presentation::comparison::trace_hash;
-use splitbrain_presentation::diagram::hideable::Hideable;
+use splitbrain_presentation::events::diagram::hideable::Hideable;
 use splitbrain_render::display::{DisplayOptions, without_query};
 use splitbrain_render::input::{InputKind, classify};
 use splitbrain_render::open::{Opened, open_file, open_link, open_steps};
@@ -132,6 +133,7 @@ fn answer(Request { input, name, script, pictures }: Request) -> Result<Response
         if name.is_none() { DisplayOptions::of_link(&input) } else { DisplayOptions::default() };
     let pictures = pictures.iter().map(|given| read_options(given, &display));
     let pictures = pictures.collect::<Result<Vec<Options>, String>>()?;
+
     let mut response = Response::default();
     let whole = name.as_deref().unwrap_or_default();
     let (file, keys) = whole.split_once('?').unwrap_or((whole, ""));
@@ -147,12 +149,14 @@ fn answer(Request { input, name, script, pictures }: Request) -> Result<Response
         _ if name.is_none() && without_query(&input) != input => open_link(without_query(&input))?,
         _ => open_file(whole, input.as_bytes())?,
     };
+
     if let Opened::Experiment(experiment) = &opened {
         response.link = experiment.link().to_string();
         if pictures.is_empty() {
             return Ok(response);
         }
     }
+
     let Some(subject) = subject(opened, &mut response)? else { return Ok(response) };
     // A reader who opens the figure gets the author's text, unless keys have changed its run.
     if let InputKind::Steps(text) = kind
@@ -161,6 +165,7 @@ fn answer(Request { input, name, script, pictures }: Request) -> Result<Response
     {
         response.link = link_with_text(&response.link, &text);
     }
+
     for options in &pictures {
         let picture = subject.draw(options)?;
         let (width, height) = picture.size();
@@ -213,7 +218,7 @@ fn measure(experiment: &ValidExperiment) -> Result<Results, String> {
     let measures = plot::measures(experiment);
     let mut sweep = Sweep::new(experiment);
     while let Some(batch) = sweep.next_batch() {
-        let rows = catalog::measure_batch(experiment, &batch, &measures);
+        let rows = measure_batch(experiment, &batch, &measures);
         sweep.accept(&batch, rows.map_err(|error| error.to_string())?);
     }
     let results = Results::new(experiment, &sweep.into_table());

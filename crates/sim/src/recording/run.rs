@@ -4,8 +4,7 @@ use std::cell::RefCell;
 
 use crate::event::{Event, EventCategory, EventKind};
 use crate::fault::Fault;
-use crate::protocol::EXPLAINS;
-use crate::protocol::{GOAL_LOST, Goal, Protocol};
+use crate::protocol::{EXPLAINS, GOAL_LOST, Goal, Protocol};
 use crate::recording::cursor::Cursor;
 use crate::recording::load::Load;
 use crate::recording::spaced::{Spaced, UNLIMITED};

@@ -31,8 +31,7 @@ use std::sync::Arc;
 
 use litemap::LiteMap;
 
-use crate::protocol::Explanation;
-use crate::protocol::{Effect, Effects, NodeId, Protocol};
+use crate::protocol::{Effect, Effects, Explanation, NodeId, Protocol};
 use crate::time::Span;
 use crate::world::action::{Action, Envelope, FaultBudget, consume};
 use crate::world::byzantine::Byzantine;

@@ -2,12 +2,12 @@
 
 use std::collections::BTreeSet;
 
+use splitbrain::check::model_check::details::Caution;
+use splitbrain::check::model_check::report::Verdict;
 use splitbrain::lang::Lang;
 use splitbrain::presentation::comparison::Played;
-use splitbrain::presentation::model_check::details::Caution;
-use splitbrain::presentation::model_check::report::Verdict;
 use splitbrain::presentation::player::{PropertyText, ViolationView};
-use splitbrain::presentation::run_verdict::{Gap, Mismatch, RunVerdict};
+use splitbrain::presentation::verdict::run_verdict::{Gap, Mismatch, RunVerdict};
 use splitbrain::scenario::text::Expectation;
 
 use super::report::Checked;
@@ -32,6 +32,7 @@ pub(super) fn check(
 ) -> Checked {
     let verdict = RunVerdict::of(sides);
     let unchecked = |gap| Vec::from_iter(verdict.with_gap(gap).map(|it| it.text().en));
+
     let Some(mismatch) = verdict.mismatch(expected) else {
         if let Some(text) = verdict.nothing_checked() {
             if evidence == Evidence::Required {
@@ -46,6 +47,7 @@ pub(super) fn check(
             ..Checked::default()
         };
     };
+
     let text = match (expected, mismatch) {
         (Expectation::Holds, Mismatch::NotChecked(first)) if first.gap == Gap::Byzantine => {
             String::from("nothing is checked, because a node is Byzantine")

@@ -3,11 +3,11 @@
 use std::fmt::Write;
 
 use serde::Serialize;
+use splitbrain::check::model_check::assumptions::{budget_option, typed_budget};
+use splitbrain::check::model_check::details::{Caution, Explanation};
+use splitbrain::check::model_check::report::{PropertyResult, Unchecked, Verdict};
+use splitbrain::check::model_check::verdict_line::Overall;
 use splitbrain::lang::Lang;
-use splitbrain::presentation::model_check::assumptions::{budget_option, typed_budget};
-use splitbrain::presentation::model_check::details::{Caution, Explanation};
-use splitbrain::presentation::model_check::report::{PropertyResult, Unchecked, Verdict};
-use splitbrain::presentation::model_check::verdict_line::Overall;
 use splitbrain_draw::figure::write;
 
 use crate::model_check::{Findings, PrintedRuns};
@@ -169,6 +169,7 @@ pub fn junit(suites: &[Suite]) -> String {
     let mut xml = String::from("<?xml version=\"1.0\" encoding=\"UTF-8\"?>\n");
     let all = counts(suites.iter().flat_map(|suite| &suite.checks));
     let _ = writeln!(xml, "<testsuites name=\"splitbrain check\" {all}>");
+
     for suite in suites {
         let file = escaped(&suite.file);
         let _ = writeln!(xml, "  <testsuite name=\"{file}\" {}>", counts(suite.checks.iter()));
@@ -196,6 +197,7 @@ pub fn junit(suites: &[Suite]) -> String {
         }
         xml.push_str("  </testsuite>\n");
     }
+
     xml + "</testsuites>\n"
 }
 

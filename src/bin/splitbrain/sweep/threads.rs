@@ -4,11 +4,11 @@ use std::panic::{self, AssertUnwindSafe};
 use std::sync::{Mutex, PoisonError, mpsc};
 use std::thread;
 
-use splitbrain::catalog;
 use splitbrain::experiment::sweep::{self, Sweep};
 use splitbrain::experiment::table::{Batch, Table};
 use splitbrain::experiment::tuner::Tuner;
 use splitbrain::experiment::valid::ValidExperiment;
+use splitbrain::experiment_runs::measure_batch;
 use splitbrain::presentation::measures::{Measure, Row};
 
 use crate::error::{CliError, invalid};
@@ -78,15 +78,17 @@ pub fn finish(
     let (finished, results) = mpsc::channel();
     let batches = Mutex::new(batches);
     let next = || batches.lock().unwrap_or_else(PoisonError::into_inner).recv();
+
     let work = || {
         while let Ok(batch) = next() {
             // A panic is passed on, or the main thread would wait for this batch forever.
             let rows = panic::catch_unwind(AssertUnwindSafe(|| {
-                catalog::measure_batch(experiment, &batch, measures)
+                measure_batch(experiment, &batch, measures)
             }));
             let _ = finished.send((batch, rows));
         }
     };
+
     thread::scope(|scope| {
         // Dropping it ends the threads.
         let to_run = to_run;

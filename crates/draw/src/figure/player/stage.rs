@@ -3,10 +3,10 @@
 use std::rc::Rc;
 
 use splitbrain_layout::Rect;
-use splitbrain_presentation::cluster_view::ClusterView;
-use splitbrain_presentation::grid_threshold::shows_grid;
+use splitbrain_presentation::cluster::cluster_view::ClusterView;
+use splitbrain_presentation::cluster::grid_threshold::shows_grid;
 use splitbrain_presentation::player::{Moment, Picture, Verdict};
-use splitbrain_presentation::table::Table;
+use splitbrain_presentation::script::table::Table;
 use splitbrain_stage::plan::Plan;
 use splitbrain_stage::{Stage, TWO_COLUMNS_MIN};
 use yew::prelude::*;
@@ -101,6 +101,7 @@ pub(super) fn draw(
     if let Some(room) = &layout.rows {
         return (figure.drawings.rows?)(figure, at, room);
     }
+
     let mut shapes = Vec::new();
     let mut content = Html::default();
     match (&layout.card, card) {
@@ -113,12 +114,14 @@ pub(super) fn draw(
         }
         _ => {}
     }
+
     for (side, room) in layout.headings.iter().enumerate() {
         heading(figure, side, at, room, &mut shapes);
     }
     for (room, rule) in layout.chips.iter().zip(&figure.rules_off) {
         shapes.push(words_in("quiet middle", room, [12.0, 10.5], rule));
     }
+
     Some(html! {
         <>
             <g class="saved">{ for shapes }</g>

@@ -3,8 +3,8 @@
 use std::ops::Range;
 
 use splitbrain_base::lang::LocalizedText;
+use splitbrain_presentation::events::window::LABELLED_MAX;
 use splitbrain_presentation::player::{Band, BandKind, Cone, Mark, Player, Window};
-use splitbrain_presentation::window::LABELLED_MAX;
 use splitbrain_sim::protocol::NodeId;
 use splitbrain_sim::time::Time;
 
@@ -105,11 +105,13 @@ impl TestPlayer {
         if event >= count {
             return Cone::default();
         }
+
         let ties = |index: u32| {
             let step = trace.events[index as usize].step;
             let sender = message_of(step).map(|id| trace.messages[id as usize].sent_by as usize);
             (trace.node_of(step).map(usize::from), sender)
         };
+
         let mut is_in_cone = vec![false; count as usize];
         is_in_cone[event as usize] = true;
         let mut is_reached = vec![false; trace.nodes.len()];
@@ -120,6 +122,7 @@ impl TestPlayer {
                 node.into_iter().for_each(|node| is_reached[node] = true);
             }
         }
+
         is_reached.fill(false);
         for index in event..count {
             let (node, sender) = ties(index);
@@ -129,6 +132,7 @@ impl TestPlayer {
                 node.into_iter().for_each(|node| is_reached[node] = true);
             }
         }
+
         let within = |events: Range<u32>| events.filter(|it| is_in_cone[*it as usize]).collect();
         Cone { past: within(0..event), future: within(event + 1..count) }
     }

@@ -3,9 +3,9 @@
 use std::ops::Range;
 
 use splitbrain_maelstrom::{Json, NodeKind, Trace, TraceEffect, TraceStep, state_in};
-use splitbrain_presentation::lanes::At;
+use splitbrain_presentation::cluster::roles::{NodeRole, RoleSpan, RoleStyle, TermKind};
+use splitbrain_presentation::events::lanes::At;
 use splitbrain_presentation::player::Status;
-use splitbrain_presentation::roles::{NodeRole, RoleSpan, RoleStyle, TermKind};
 use splitbrain_sim::protocol::NodeId;
 use splitbrain_sim::time::Time;
 
@@ -72,6 +72,7 @@ impl Life {
         let end = |spans: &mut Vec<Range<u32>>| {
             spans.last_mut().into_iter().for_each(|span| span.end = span.end.min(event));
         };
+
         match step {
             TraceStep::Delivered(message) => self.received.push((event, message as usize)),
             TraceStep::Crashed(_) => {
@@ -91,6 +92,7 @@ impl Life {
             }
             _ => {}
         }
+
         if matches!(
             step,
             TraceStep::Synced(_) | TraceStep::WrittenBack(_) | TraceStep::RestartedEmpty(_)

@@ -3,11 +3,11 @@
 use yew::prelude::*;
 
 use crate::features::editor::strings as words;
-use crate::features::explorer;
 use crate::state::editor::EditorMsg;
 use crate::state::explorer::{ExplorerMsg, Task};
 use crate::state::model::Dialog;
 use crate::state::msg::Msg;
+use crate::tools::explorer;
 use crate::ui::context::RenderContext;
 
 /// Draws the model checker's button and verdicts. `wrong_line` is the line of the script's first
@@ -17,6 +17,7 @@ pub fn search(context: &RenderContext, task: Option<&Task>, wrong_line: Option<u
     let is_working = task.is_some_and(|task| !task.report.outcome.is_over());
     let bounds = Msg::DialogOpened { dialog: Dialog::Explore };
     let verdicts = task.map(|_| context.editing(|views| views.verdicts));
+
     html! {
         <section class="search-box" aria-label={ui.t(words::SEARCH)}>
             { verdicts.unwrap_or_default() }

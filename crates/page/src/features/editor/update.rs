@@ -6,17 +6,18 @@ use std::rc::Rc;
 use splitbrain_base::lang::{Lang, LocalizedText};
 use splitbrain_catalog as catalog;
 use splitbrain_catalog::scripts::{SCRIPTS, Scripts};
-use splitbrain_presentation::search_job::Budget;
+use splitbrain_check::search_job::Budget;
 use splitbrain_scenario::scenario::{Scenario, Story};
 use splitbrain_scenario::validate::{Place, ScenarioError};
 use splitbrain_script::error::ScriptError;
 
 use crate::features::editor::{pointed_line, strings as words};
-use crate::features::{edits, explorer, open};
+use crate::features::{edits, open};
 use crate::state::editor::{Draft, EditorMsg, OWN, WIDTH, WRAP};
 use crate::state::model::{Model, Run};
 use crate::state::msg::{Cmd, Msg, Outcome, PageCmd};
 use crate::state::script::Script;
+use crate::tools::explorer;
 
 /// The debounce delay: a draft runs once the user has not typed for this long.
 pub const DEBOUNCE_MS: i32 = 300;
@@ -84,6 +85,7 @@ fn update_script(model: &mut Model, msg: EditorMsg) -> Vec<Cmd> {
     let running = (scripts.text)(&run.scenario).to_string();
     // Ignore a draft of another script, left over from an undo or from a run that was open before.
     let draft = model.editor.draft.clone().filter(|draft| draft.running == running);
+
     match msg {
         EditorMsg::LinePointed { line } => {
             let is_running = draft.is_none_or(|draft| draft.text == running);

@@ -5,7 +5,6 @@ use splitbrain_base::lang::StaticText;
 use splitbrain_draw::memo::memo;
 use yew::prelude::*;
 
-use crate::features::code;
 use crate::features::gallery::cards::{cards, path_through};
 use crate::features::gallery::demo_figure::figure;
 use crate::features::gallery::icons::{self, line_icon};
@@ -13,7 +12,6 @@ use crate::features::gallery::incidents::FEATURED;
 use crate::features::gallery::progress::Progress;
 use crate::features::gallery::top::{SANDBOX, WRITE, bottom, top};
 use crate::features::gallery::{course, start_strings as words, strings};
-use crate::features::imported_history::open::ADDRESS;
 use crate::features::open::{GALLERY, MODEL_CHECK};
 use crate::state::drafts::{OLD_SCRIPT, PREFIX};
 use crate::state::editor::FIRST_SCRIPT;
@@ -21,6 +19,8 @@ use crate::state::gallery::{DESIGNS, INCIDENTS, section_address};
 use crate::state::model::Dialog;
 use crate::state::msg::Msg;
 use crate::state::story_index::{story_count, topics_of_front_door};
+use crate::tools::code;
+use crate::tools::imported_history::open::ADDRESS;
 use crate::ui::context::{RenderContext, UiContext};
 
 /// The props of the sections around the figure. They are memoised on these, so playback does not
@@ -57,8 +57,10 @@ fn pitch(Visitor { ui, seen, .. }: &Visitor) -> Html {
     let is_draft = |key: &String| key.starts_with(PREFIX) || key == OLD_SCRIPT;
     let has_drafts = ui.platform.storage().keys().iter().any(is_draft);
     let list_drafts = ui.on_click(Msg::DialogOpened { dialog: Dialog::Drafts });
+
     let raft = Progress::of(&path_through(&["raft"], &topics_of_front_door()), seen);
     let start = if raft.is_under_way() { words::CONTINUE_RAFT } else { words::START_RAFT };
+
     html! {
         <>
             <h1>
@@ -138,12 +140,14 @@ fn for_engineers(ui: &UiContext) -> Html {
     let link = |address: &str, entry: Html| {
         html! { <li><a href={format!("#{address}")}>{ entry }</a></li> }
     };
+
     let code = entry(icons::TERMINAL, words::TEST_CODE, words::TEST_CODE_TEXT);
     let model_check = entry(icons::TREE, words::MODEL_CHECK, words::MODEL_CHECK_TEXT);
     let history = entry(icons::HISTORY, words::CHECK_HISTORY, words::CHECK_HISTORY_TEXT);
     let trace = entry(icons::TRACE, strings::OPEN_TRACE, words::OPEN_TRACE_TEXT);
     let open_trace = ui.on_click(Msg::DialogOpened { dialog: Dialog::Trace });
     let script = entry(icons::CODE, strings::WRITE_PROTOCOL, words::WRITE_PROTOCOL_TEXT);
+
     html! {
         <section class="engineers" aria-labelledby="engineers">
             <h2 id="engineers">{ ui.t(words::FOR_ENGINEERS) }</h2>

@@ -6,10 +6,10 @@ use std::rc::Rc;
 
 use splitbrain_draw::memo::memo_with_hooks;
 use splitbrain_layout::lane_bars::text_of;
-use splitbrain_presentation::lanes::{OperationEnd, rounded};
-use splitbrain_presentation::logs::attempts::{Attempt, Attempts, ClientMessages, Told};
-use splitbrain_presentation::logs::commit_word::commit_word;
+use splitbrain_presentation::events::lanes::{OperationEnd, rounded};
 use splitbrain_presentation::player::{Moment, Player};
+use splitbrain_presentation::topics::logs::attempts::{Attempt, Attempts, ClientMessages, Told};
+use splitbrain_presentation::topics::logs::commit_word::commit_word;
 use splitbrain_sim::protocol::NodeId;
 use yew::functional::Hook;
 use yew::prelude::*;
@@ -80,6 +80,7 @@ fn client(ui: &UiContext, player: &dyn Player, attempts: &Attempts, applied: u32
         _ => OperationEnd::Open,
     };
     let is_answered = matches!(end, OperationEnd::Answered(_));
+
     let rows = shown.iter().zip(1..).map(|(attempt, place)| {
         let waits = end == OperationEnd::Open && place == shown.len();
         html! {
@@ -91,6 +92,7 @@ fn client(ui: &UiContext, player: &dyn Player, attempts: &Attempts, applied: u32
             </>
         }
     });
+
     html! {
         <tbody>
             <tr>

@@ -1,8 +1,8 @@
 //! The three states of a property as icon and word, and a run's verdict in brief.
 
 use splitbrain_base::lang::StaticText;
-use splitbrain_presentation::checks::Check;
 use splitbrain_presentation::player::Verdict;
+use splitbrain_presentation::verdict::checks::Check;
 use splitbrain_sim::protocol::PropertyKind;
 use yew::prelude::*;
 
@@ -92,6 +92,7 @@ pub fn side_verdict(context: &RenderContext) -> Html {
             </span>
         });
     }
+
     let (sign, class, summary) = if !has_checked_invariant(context) {
         ("–", "wait", words::NOT_CHECKED_YET)
     } else if has_ended(context) {
@@ -99,6 +100,7 @@ pub fn side_verdict(context: &RenderContext) -> Html {
     } else {
         ("…", "wait", words::NONE_VIOLATED_YET)
     };
+
     html! {
         <span class="verdict">
             if listed.is_empty() {

@@ -2,10 +2,10 @@
 
 use std::rc::Rc;
 
-use splitbrain_catalog as catalog;
+use ::splitbrain_catalog as catalog;
+use splitbrain_narration::story::subject::has_story_of_gallery;
 use splitbrain_presentation::dyn_protocol::DynProtocol;
 use splitbrain_presentation::playback::deferred::Deferred;
-use splitbrain_render::story::subject::has_story_of_gallery;
 use splitbrain_scenario::link::Decoded;
 use splitbrain_scenario::link::checksum::sealed_link;
 use splitbrain_scenario::link::reader::Reader;
@@ -35,6 +35,7 @@ pub fn open_intact(
     if let Some(protocol) = catalog::sandbox_protocol(link) {
         return open_built_in_sandbox(model, (protocol, link), deferred);
     }
+
     let payload = sealed_link(link).unwrap_or(link);
     let rest = &link[payload.len()..];
     let has_text = rest.starts_with(LINK_KEY) && rest.chars().all(is_of_links);
@@ -44,9 +45,11 @@ pub fn open_intact(
     if !is_built_in || !(rest.is_empty() || has_text) {
         return None;
     }
+
     if let Some(file) = catalog::chunks::chunk_of(name) {
         return Some(Err(file));
     }
+
     let Decoded { scenario, provenance } =
         Reader { payload, protocols: &catalog::protocols() }.read().ok()?;
 
@@ -59,6 +62,7 @@ pub fn open_intact(
     }
 
     let side = catalog::open_deferring(&scenario, deferred).ok()?;
+
     choose_pace(model, has_senders_story(&scenario));
     let is_answered = answer::opens_at_answer(model, &scenario);
     let cmds = show_fresh(model, &scenario, vec![side], provenance);

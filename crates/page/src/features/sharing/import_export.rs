@@ -3,8 +3,9 @@
 use splitbrain_base::chunk::Chunk;
 use splitbrain_catalog::{self as catalog, Decoding};
 use splitbrain_draw::figure::{Drawings, FigureKind};
+use splitbrain_narration::story::resting_time;
 use splitbrain_presentation::comparison;
-use splitbrain_presentation::diagram::hideable::Hideable;
+use splitbrain_presentation::events::diagram::hideable::Hideable;
 use splitbrain_presentation::export::Format;
 use splitbrain_presentation::player::LocalizedText;
 use splitbrain_render::display::DisplayOptions;
@@ -12,7 +13,6 @@ use splitbrain_render::options::{Options, View};
 use splitbrain_render::picture::Picture;
 use splitbrain_render::player::{Playing, Side};
 use splitbrain_render::still::Still;
-use splitbrain_render::story::resting_time;
 use splitbrain_scenario::address::payload_of;
 use splitbrain_scenario::link::comments::without_comments;
 use splitbrain_scenario::link::error::LinkErrorKind;
@@ -22,6 +22,7 @@ use splitbrain_scenario::validate::ValidScenario;
 use splitbrain_scenario::{file, link, names, typed};
 use splitbrain_sim::time::Time;
 
+use crate::features::editor;
 use crate::features::edits::run_length;
 use crate::features::notices::problems;
 use crate::features::open::{choose_pace, fail, open_fresh, open_sandbox};
@@ -32,11 +33,11 @@ use crate::features::sharing::file_name::{file_stem, readme_image};
 use crate::features::sharing::gif_recording;
 use crate::features::story::answer;
 use crate::features::story::writing::update::true_story;
-use crate::features::{editor, imported_trace};
 use crate::state::imported_trace::Replay;
 use crate::state::model::Model;
 use crate::state::msg::{Cmd, Outcome};
 use crate::state::sharing::{Copied, ExportMsg, ReadmeTheme, StartGif};
+use crate::tools::imported_trace;
 
 const EVENTS_AT_ONCE: u32 = 10_000;
 /// The width in px of a README's image, whose labels stay legible when a phone scales it down.
@@ -247,6 +248,7 @@ fn picture(model: &mut Model, of: FigureKind, png: bool, drawings: Drawings) -> 
         Err(why) => return fail(model, why, None, ""),
     };
     let Some(run) = model.run() else { return Vec::new() };
+
     let (lang, story, scenario) = (model.settings.lang, &model.story, run.edited());
     let runs =
         if of == FigureKind::Spacetime { &model.runs[..] } else { std::slice::from_ref(run) };
@@ -255,6 +257,7 @@ fn picture(model: &mut Model, of: FigureKind, png: bool, drawings: Drawings) -> 
         player: &***player,
         scenario: run.whole.is_some().then_some(&*run.scenario),
     });
+
     let is_asked = of != FigureKind::Spacetime && run.playhead.time > Time::ZERO;
     let end = resting_time(scenario, &story.narration, story.has_ending_note).min(run.simulated);
     let still = Still {
@@ -270,6 +273,7 @@ fn picture(model: &mut Model, of: FigureKind, png: bool, drawings: Drawings) -> 
         is_asked,
         grid: model.grid_choice(run),
     };
+
     let options = Options {
         view: Some(View::Run(of)),
         show: Hideable::ALL.into_iter().filter(|it| model.lanes.shown.contains(*it)).collect(),
@@ -279,6 +283,7 @@ fn picture(model: &mut Model, of: FigureKind, png: bool, drawings: Drawings) -> 
         ..Options::default()
     };
     let Some(Picture { svg, .. }) = still.draw(&options, drawings) else { return Vec::new() };
+
     let name = |extension| format!("{}-{}.{extension}", file_stem(model, run), of.name());
     if png {
         return vec![Cmd::DownloadPixels { name: name("png"), svg, payload }];

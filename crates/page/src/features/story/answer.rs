@@ -3,9 +3,9 @@
 use std::rc::Rc;
 
 use splitbrain_base::lang::{Lang, LocalizedText};
-use splitbrain_presentation::narration::answer::{Answer, Emphasis, Row, RowSentence};
+use splitbrain_narration::answer::{Answer, Emphasis, Row, RowSentence};
+use splitbrain_narration::story::subject::has_story_of_gallery;
 use splitbrain_presentation::player::Moment;
-use splitbrain_render::story::subject::has_story_of_gallery;
 use splitbrain_scenario::annotation::is_annotation;
 use splitbrain_scenario::prediction::is_question;
 use splitbrain_scenario::scenario::Scenario;
@@ -92,6 +92,7 @@ fn wait_at_end(model: &mut Model) {
 pub fn follow(model: &mut Model) {
     let Some(at) = model.run().map(|run| run.playhead) else { return };
     let story = &model.story;
+
     let is_left = match story.answer_stage {
         AnswerStage::Away => return,
         AnswerStage::Awaited(time) => at.time != time || model.playback.seek_target > Some(time),
@@ -102,6 +103,7 @@ pub fn follow(model: &mut Model) {
         model.story.answer_stage = AnswerStage::Away;
         return;
     }
+
     let AnswerStage::Awaited(time) = story.answer_stage else { return };
     if model.run().is_some_and(|run| run.until() != time) {
         wait_at_end(model);
@@ -109,6 +111,7 @@ pub fn follow(model: &mut Model) {
     if !is_explained {
         return;
     }
+
     match (model.story.answer.clone(), model.run().map(|run| run.moment(run.until()))) {
         (Some(answer), Some(end)) => {
             show_at(model, answer.violation.unwrap_or(end));

@@ -6,19 +6,16 @@ use splitbrain_base::lang::StaticText;
 use splitbrain_catalog as catalog;
 use splitbrain_draw::figure::Drawings;
 use splitbrain_draw::memo::memo;
-use splitbrain_render::story::subject::has_story_of_gallery;
+use splitbrain_narration::story::subject::has_story_of_gallery;
 use splitbrain_scenario::comparison;
 use splitbrain_scenario::text::text_of_link;
 use yew::prelude::*;
 
 use crate::features::comparison::dialog::{CompareProps, compare};
 use crate::features::edits::rename;
-use crate::features::explorer::dialog::{ExploreProps, explore};
-use crate::features::explorer::update::offered_draft;
 use crate::features::faults::offer::offered_request;
 use crate::features::faults::request_form::{AskProps, ask};
 use crate::features::figure::source::EmbeddedRun;
-use crate::features::imported_trace::intro;
 use crate::features::notices::banner::{FailedDownloadProps, failed_download};
 use crate::features::panels::header::title;
 use crate::features::ring::{self, place};
@@ -32,10 +29,14 @@ use crate::features::sharing::file_name::file_stem;
 use crate::features::sharing::image_tab::GifStatus;
 use crate::features::story::answer::is_gallery_story;
 use crate::features::text_scenario::reading::Reading;
-use crate::features::{drafts, editor, explorer, header_menu, site_menu, story};
+use crate::features::{drafts, editor, header_menu, site_menu, story};
 use crate::state::model::{Dialog, Model, Run};
 use crate::state::msg::Msg;
 use crate::state::text_scenario::Origin;
+use crate::tools::explorer;
+use crate::tools::explorer::dialog::{ExploreProps, explore};
+use crate::tools::explorer::update::offered_draft;
+use crate::tools::imported_trace::intro;
 use crate::ui::context::{Link, LoadedViews, UiContext};
 use crate::ui::controls::dialog::{self as frame, DialogProps, Width};
 use crate::ui::derived::DerivedState;
@@ -50,6 +51,7 @@ pub fn dialog(
     drawings: Drawings,
 ) -> Html {
     let Some(dialog) = &model.dialog else { return Html::default() };
+
     // These need no run.
     if let Dialog::Trace = dialog {
         return framed(ui, model, intro::TITLE, Width::Normal, intro::intro(ui));
@@ -75,6 +77,7 @@ pub fn dialog(
         let body = share_experiment(ui, shown, model.copied, model.settings.shown_theme());
         return framed(ui, model, strings::SHARE_EXPERIMENT, Width::Wide, body);
     }
+
     let Some(run) = model.run() else { return Html::default() };
     match dialog {
         Dialog::Share => {
@@ -126,8 +129,10 @@ fn shared(
     let payload = link.and_then(|link| link.as_deref().ok());
     let is_name = payload.is_some_and(|payload| run.edited().base == Some(payload));
     let is_answered = model.text.is_written() || model.story.is_at_answer();
+
     let reading = model.text.current().and_then(|text| Reading::of(text));
     let printed = model.text.current().filter(|text| text.origin == Origin::Printed);
+
     share(ShareProps {
         axis: model.options.axis,
         is_outdated: editor::update::unlinked_text(model).or(model.text.unlinked()).is_some(),

@@ -17,13 +17,13 @@ use std::rc::Rc;
 use splitbrain_base::lang::Lang;
 use splitbrain_draw::cluster::content::Content;
 use splitbrain_draw::spacetime::FaultMark;
-use splitbrain_presentation::checks::Check;
-use splitbrain_presentation::costs::Costs;
-use splitbrain_presentation::diagram::overview::Overview;
-use splitbrain_presentation::narration::dead_end::DeadEnd;
+use splitbrain_presentation::events::diagram::overview::Overview;
+use splitbrain_presentation::notes::dead_end::DeadEnd;
 use splitbrain_presentation::player::{
     Cone, EventView, Moment, NodeView, Picture, PropertyView, ViolationView,
 };
+use splitbrain_presentation::topics::costs::Costs;
+use splitbrain_presentation::verdict::checks::Check;
 use splitbrain_sim::protocol::{NodeId, PropertyKind};
 use splitbrain_sim::time::Time;
 
@@ -164,6 +164,7 @@ impl DerivedState {
             *self = DerivedState::default();
             return;
         };
+
         let focused = side == model.side;
         let key = RunKey {
             generation: model.generation,
@@ -177,11 +178,13 @@ impl DerivedState {
             self.refresh_run(run, model.settings.lang);
             self.run_key = Some(key);
         }
+
         let frame_ms = if model.playback.playing { model.playback.frame_ms } else { None };
         let period = frame_ms.map(|now_ms| (now_ms / CLOCK_PERIOD_MS) as u64);
         if std::mem::replace(&mut self.clock_key, period) != period || period.is_none() {
             self.clock = run.playhead.time;
         }
+
         let only_faults_matter =
             model.playback.playing && !model.grid.shows_graph && run.shows_beliefs();
         let at = if only_faults_matter {

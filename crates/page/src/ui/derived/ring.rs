@@ -11,7 +11,7 @@ use splitbrain_draw::ring::source::Source;
 use splitbrain_draw::ring::view::named_key;
 use splitbrain_draw::ring_shares::{Beliefs, has_faults};
 use splitbrain_presentation::player::Player;
-use splitbrain_presentation::ring_data::{Comparing, ComparisonRow, KeyPath, RingPicture};
+use splitbrain_presentation::topics::ring_data::{Comparing, ComparisonRow, KeyPath, RingPicture};
 use splitbrain_sim::protocol::NodeId;
 
 use crate::state::model::{Dialog, Model, Run};
@@ -141,6 +141,7 @@ impl RingState {
             *self = RingState { key: self.key, ..RingState::default() };
             return false;
         };
+
         let old = self.source.take();
         let known = old.as_ref().map(|old| old.view.clone());
         // The player returns the same picture until the ring changes.
@@ -153,8 +154,10 @@ impl RingState {
         };
         // A reader who has picked a member sees its ring alone.
         let beliefs = if viewer.is_none() { Beliefs::at(player, &picture, at) } else { None };
+
         let is_changed = known.is_none_or(|it| !Rc::ptr_eq(&it, &view)) || self.beliefs != beliefs;
         (self.picture, self.beliefs) = (Some(picture), beliefs);
+
         self.source = Some(Source {
             lang: key.lang,
             cluster: run.cluster.clone(),

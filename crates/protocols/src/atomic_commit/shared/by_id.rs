@@ -1,6 +1,7 @@
 //! What a node keeps for every transaction that it has seen, shared between its copies.
 
-use std::fmt::{self, Debug};
+use std::fmt;
+use std::fmt::Debug;
 use std::ops::{Deref, DerefMut};
 
 use litemap::LiteMap;

@@ -3,8 +3,8 @@
 //! its own way of reaching the decision.
 
 pub(crate) mod bank;
-mod deadlock;
 pub(super) mod by_id;
+mod deadlock;
 pub mod log;
 mod notes;
 mod observer;
@@ -25,13 +25,14 @@ use splitbrain_sim::time::Span;
 
 use crate::atomic_commit::shared::bank::{Bank, BankPolicy, Phase};
 use crate::atomic_commit::shared::log::Log;
+use crate::atomic_commit::shared::transaction::{Account, Id};
+use crate::view::phrases::Phrases;
+
 pub use crate::atomic_commit::shared::notes::Note;
 pub use crate::atomic_commit::shared::observer::{
     ATOMICITY, DURABILITY, Finding, NO_UNDO, Observer, PROGRESS, present,
 };
-use crate::atomic_commit::shared::transaction::{Account, Id};
 pub use crate::atomic_commit::shared::votes::{AcceptorIndex, Ballot, Values, Votes};
-use crate::view::phrases::Phrases;
 
 /// What the shared bank and observer need to know about a commit protocol.
 pub trait CommitProtocol: Protocol<Note = Note, Durable = Log> {

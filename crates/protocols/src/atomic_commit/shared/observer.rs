@@ -23,15 +23,14 @@ use splitbrain_sim::protocol::{NodeId, Observation, Property};
 use splitbrain_sim::world_view::WorldView;
 
 use crate::atomic_commit::shared::bank::{Bank, OPENING_BALANCE, Part, Phase};
-use crate::atomic_commit::shared::deadlock::{self, Wait};
+use crate::atomic_commit::shared::deadlock::Wait;
 use crate::atomic_commit::shared::log::{Kind, Log};
 use crate::atomic_commit::shared::sentence::Terms;
 use crate::atomic_commit::shared::summary::{BankSummary, Summary, insert};
 use crate::atomic_commit::shared::transaction::{Id, Members, Transaction};
-use crate::atomic_commit::shared::{CommitProtocol, Outcome, Who};
+use crate::atomic_commit::shared::{CommitProtocol, Outcome, Who, deadlock};
 use crate::evidence::Reported;
-use crate::incremental::Incremental;
-use crate::incremental::Uncompared;
+use crate::incremental::{Incremental, Uncompared};
 
 pub const ATOMICITY: Property = Property::safety("Atomicity");
 pub const VALIDITY: Property = Property::safety("Validity");

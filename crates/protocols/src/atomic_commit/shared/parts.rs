@@ -1,6 +1,7 @@
 //! All transactions at one participant, among which those that have yet to end are quick to find.
 
-use std::fmt::{self, Debug};
+use std::fmt;
+use std::fmt::Debug;
 use std::ops::Deref;
 
 use crate::atomic_commit::shared::bank::Part;

@@ -1,6 +1,7 @@
 //! The records of a write-ahead log, with an index by transaction.
 
-use std::fmt::{self, Debug};
+use std::fmt;
+use std::fmt::Debug;
 use std::ops::{Deref, Range};
 
 use crate::atomic_commit::shared::log::Record;

@@ -1,12 +1,13 @@
 //! Texts of primary–backup replication.
 
 use splitbrain_base::lang::{LocalizedText, StaticText};
-use splitbrain_presentation::replication_scheme::ReplicationScheme;
+use splitbrain_presentation::topics::replication_scheme::ReplicationScheme;
 
 use crate::backup::{Acknowledge, Finding};
-pub use crate::facts::backup::{PROPERTIES, STATE_LABELS};
 use crate::register_clients::view::value_word;
 use crate::register_clients::{key_name, view as clients};
+
+pub use crate::facts::backup::{PROPERTIES, STATE_LABELS};
 
 pub const SERVER: StaticText = StaticText::new("server", "服务器");
 pub(crate) const MONITOR: StaticText = StaticText::new("monitor", "监视器");

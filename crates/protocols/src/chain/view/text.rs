@@ -1,12 +1,13 @@
 //! Texts of chain replication.
 
 use splitbrain_base::lang::{LocalizedText, StaticText};
-use splitbrain_presentation::replication_scheme::ReplicationScheme;
+use splitbrain_presentation::topics::replication_scheme::ReplicationScheme;
 
 use crate::chain::Finding;
-pub use crate::facts::chain::{PROPERTIES, STATE_LABELS};
 use crate::register_clients::view::value_word;
 use crate::register_clients::{key_name, view as clients};
+
+pub use crate::facts::chain::{PROPERTIES, STATE_LABELS};
 
 pub(crate) const MANNER: ReplicationScheme = ReplicationScheme {
     name: StaticText::new("Chain", "链式复制"),

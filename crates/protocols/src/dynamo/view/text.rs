@@ -6,8 +6,9 @@ use splitbrain_base::prose::joined;
 use splitbrain_presentation::request_form::{Entry, RequestField, RequestForm, Requester};
 
 use crate::dynamo::{Client, Copies, Data, ITEMS, Request, ServerId, Siblings};
-pub use crate::facts::dynamo::STATE_LABELS;
 use crate::register_clients::{key_name, view as clients};
+
+pub use crate::facts::dynamo::STATE_LABELS;
 
 pub const HOME: StaticText = StaticText::new("home server", "归属服务器");
 pub const SPARE: StaticText = StaticText::new("spare server", "备用节点");

@@ -7,8 +7,7 @@ use splitbrain_sim::protocol::NodeId;
 use crate::hash_ring::HashRing;
 use crate::hash_ring::journal::{News, World};
 use crate::hash_ring::membership::{Delta, Status};
-use crate::hash_ring::sides::Reach;
-use crate::hash_ring::sides::side_of;
+use crate::hash_ring::sides::{Reach, side_of};
 
 /// The first time that a node is declared down on one side, in one of its incarnations.
 #[derive(Clone, PartialEq)]

@@ -17,13 +17,14 @@ use splitbrain_sim::world_view::WorldView;
 use crate::hash_ring::HashRing;
 use crate::hash_ring::arcs::ArcSet;
 use crate::hash_ring::history::MembershipHistory;
-pub(super) use crate::hash_ring::journal::detector::Declaration;
 use crate::hash_ring::journal::detector::Detector;
 use crate::hash_ring::journal::recovery::Recovery;
 use crate::hash_ring::key_set::KeySet;
 use crate::hash_ring::membership::{Delta, Status, differing};
 use crate::hash_ring::sides::{Reach, reach};
 use crate::hash_ring::table::{Members, Placement};
+
+pub(super) use crate::hash_ring::journal::detector::Declaration;
 
 type World<'a> = &'a dyn WorldView<HashRing>;
 

@@ -11,7 +11,7 @@ use splitbrain_base::prose::joined;
 use splitbrain_placement::compare::least_moved;
 use splitbrain_placement::ring::positions_of;
 use splitbrain_presentation::player::LocalizedText;
-use splitbrain_presentation::ring_data::{
+use splitbrain_presentation::topics::ring_data::{
     Bars, DOTS_MAX, KEYS_DRAWN_MAX, KeyMark, MemberLook, MovedArc, PlacedBy, RingChange,
     RingPicture, RingPoint,
 };
@@ -21,15 +21,15 @@ use splitbrain_sim::world_view::WorldView;
 
 use crate::hash_ring::arcs::ArcSet;
 use crate::hash_ring::change::moved_parts;
-use crate::hash_ring::journal::JournalEntry;
-use crate::hash_ring::journal::Membership;
+use crate::hash_ring::journal::{JournalEntry, Membership};
 use crate::hash_ring::key_set::{KeySet, written_keys};
 use crate::hash_ring::membership::{Delta, Entry, Status, differing};
 use crate::hash_ring::pooled::{Pooled, pooled};
 use crate::hash_ring::table::{ArcEnd, Placement};
-pub use crate::hash_ring::view::lookup::key_path;
 use crate::hash_ring::view::{reports, unavailable};
 use crate::hash_ring::{Algorithm, HashRing, Request, State, name};
+
+pub use crate::hash_ring::view::lookup::key_path;
 
 type World<'a> = &'a dyn WorldView<HashRing>;
 

@@ -3,8 +3,8 @@
 use splitbrain_presentation::localized;
 use splitbrain_presentation::naming::Naming;
 use splitbrain_presentation::protocol_view::ProtocolView;
-use splitbrain_presentation::remark::RemarkKind::{self, Loss};
-use splitbrain_presentation::remark::{Remark, Remarked};
+use splitbrain_presentation::remark::RemarkKind::Loss;
+use splitbrain_presentation::remark::{Remark, RemarkKind, Remarked};
 
 use crate::hash_ring::{Answer, Finding, HashRing};
 

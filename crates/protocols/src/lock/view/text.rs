@@ -4,8 +4,9 @@ use splitbrain_base::lang::{LocalizedText, StaticText};
 use splitbrain_base::localized;
 use splitbrain_presentation::request_form::{Entry, RequestField, RequestForm, Requester};
 
-pub use crate::facts::lock::{PROPERTIES, STATE_LABELS};
 use crate::lock::{Finding, Kind, Owner};
+
+pub use crate::facts::lock::{PROPERTIES, STATE_LABELS};
 
 pub(crate) const LOCK_SERVICE: StaticText = StaticText::new("lock service", "锁服务");
 pub(crate) const LOCK_NODE: StaticText = StaticText::new("lock node", "锁节点");

@@ -3,7 +3,8 @@
 use splitbrain_base::localized;
 use splitbrain_presentation::note_text::{NoteContext, NoteText};
 use splitbrain_presentation::refusal::Rule;
-use splitbrain_presentation::remark::RemarkKind::{self, Step, Timeout};
+use splitbrain_presentation::remark::RemarkKind;
+use splitbrain_presentation::remark::RemarkKind::{Step, Timeout};
 
 use crate::paxos::{Message, Note, Paxos};
 use crate::paxos_acceptor::{Adopt, Proposal};

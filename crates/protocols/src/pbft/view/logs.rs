@@ -3,10 +3,10 @@
 use std::borrow::Cow;
 
 use splitbrain_presentation::localized;
-use splitbrain_presentation::logs::signatures::{Signatures, Tally};
-use splitbrain_presentation::logs::table::GAP;
-use splitbrain_presentation::logs::{LogEntry, LogMessage, Logs, Origin, ServerLog};
 use splitbrain_presentation::player::LocalizedText;
+use splitbrain_presentation::topics::logs::signatures::{Signatures, Tally};
+use splitbrain_presentation::topics::logs::table::GAP;
+use splitbrain_presentation::topics::logs::{LogEntry, LogMessage, Logs, Origin, ServerLog};
 use splitbrain_presentation::views::LogView;
 use splitbrain_sim::fingerprint;
 use splitbrain_sim::protocol::{NodeId, Protocol};
@@ -15,8 +15,8 @@ use splitbrain_sim::world_view::WorldView;
 use crate::pbft::replica::Slot;
 use crate::pbft::{Digest, Finding, Message, Pbft, Proposal, Replica, State};
 use crate::replicated_log::Log;
-use crate::replicated_log::view::logs::{self, Row};
-use crate::replicated_log::view::origin;
+use crate::replicated_log::view::logs::Row;
+use crate::replicated_log::view::{logs, origin};
 
 /// More signers than these are counted and not named.
 const NAMED_MAX: usize = 5;

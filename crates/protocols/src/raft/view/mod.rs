@@ -11,31 +11,29 @@ pub mod text;
 use splitbrain_base::lang::{Lang, StaticText};
 use splitbrain_base::localized;
 use splitbrain_judge::session::Session;
-use splitbrain_presentation::checks::SoFar;
-use splitbrain_presentation::lanes::{Clients, Holding};
-use splitbrain_presentation::logs::{LogMessage, Logs, Origin};
+use splitbrain_presentation::cluster::roles::{MessageClass, NodeRole, Quorum, TermKind};
+use splitbrain_presentation::events::lanes::{Clients, Holding};
 use splitbrain_presentation::message_kinds;
 use splitbrain_presentation::naming::Naming;
-use splitbrain_presentation::notation::StatePart;
 use splitbrain_presentation::note_text::{NoteContext, NoteText};
 use splitbrain_presentation::player::{ClusterInfo, Glyph, LocalizedText, MessageKind};
 use splitbrain_presentation::protocol_view::ProtocolView;
-use splitbrain_presentation::remark::RemarkKind;
-use splitbrain_presentation::remark::{Remark, Remarked};
-use splitbrain_presentation::replication_scheme::ReplicationScheme;
-use splitbrain_presentation::roles::{MessageClass, NodeRole, Quorum, TermKind};
+use splitbrain_presentation::remark::{Remark, RemarkKind, Remarked};
 use splitbrain_presentation::shown::{Shown, ShownMessage, Slots};
+use splitbrain_presentation::text::notation::StatePart;
+use splitbrain_presentation::topics::logs::{LogMessage, Logs, Origin};
+use splitbrain_presentation::topics::replication_scheme::ReplicationScheme;
+use splitbrain_presentation::verdict::checks::SoFar;
 use splitbrain_presentation::views::{ClientView, LogView, MeasureView};
 use splitbrain_sim::fingerprint;
 use splitbrain_sim::protocol::{Configured, Goal, NodeId, Property, StateRows};
 use splitbrain_sim::world_view::WorldView;
 
-use crate::raft::Content;
 use crate::raft::observer::{COMPLETENESS, HONEST};
 use crate::raft::view::text as words;
 use crate::raft::{
-    AppendResult, Campaign, Entries, Finding, LOG_MATCHING, Message, Note, ONE_LEADER, Raft,
-    Record, Role, State, Timer,
+    AppendResult, Campaign, Content, Entries, Finding, LOG_MATCHING, Message, Note, ONE_LEADER,
+    Raft, Record, Role, State, Timer,
 };
 use crate::replicated_log::view as shared;
 use crate::view::measures::LeaderMeasures;

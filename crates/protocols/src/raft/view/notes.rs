@@ -7,11 +7,11 @@ use splitbrain_presentation::refusal::{Refusal, Rule, Weight};
 use splitbrain_presentation::remark::RemarkKind::{Campaign, Loss, Outcome, Proposal, Step};
 
 use crate::quorum::majority;
+use crate::raft;
 use crate::raft::view::text::STATE_LABELS;
-use crate::raft::{self, Members, Message, Note, Position, Raft, Refusal as Denial, Servers};
-use crate::replicated_log::ClientNote;
-use crate::replicated_log::ReplicatedLog;
+use crate::raft::{Members, Message, Note, Position, Raft, Refusal as Denial, Servers};
 use crate::replicated_log::view::notes as clients;
+use crate::replicated_log::{ClientNote, ReplicatedLog};
 use crate::view::phrases::Phrases;
 use crate::view::translated;
 

@@ -2,9 +2,10 @@
 
 use splitbrain_base::lang::LocalizedText;
 
-pub use crate::facts::raft::{PROPERTIES, STATE_LABELS};
 use crate::raft::{Entries, Finding, Position};
 use crate::register_clients::view as clients;
+
+pub use crate::facts::raft::{PROPERTIES, STATE_LABELS};
 
 /// For instance `2 (x=1)`.
 fn last_of(entries: &Entries) -> String {

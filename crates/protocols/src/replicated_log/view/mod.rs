@@ -8,21 +8,22 @@ pub(crate) mod shown;
 use splitbrain_base::lang::StaticText;
 use splitbrain_judge::operation::Action;
 use splitbrain_judge::session::Session;
-use splitbrain_presentation::lanes::Holding;
-use splitbrain_presentation::logs::{LogMessage, Origin};
+use splitbrain_presentation::cluster::roles::{MessageClass, Quorum};
+use splitbrain_presentation::events::lanes::Holding;
 use splitbrain_presentation::message_kinds;
 use splitbrain_presentation::player::{
     ClusterInfo, ClusterNode, Glyph, Hue, LocalizedText, MessageKind,
 };
 use splitbrain_presentation::request_form::{Entry, RequestField, RequestForm, Requester};
-use splitbrain_presentation::roles::{MessageClass, Quorum};
+use splitbrain_presentation::topics::logs::{LogMessage, Origin};
 use splitbrain_sim::protocol::{Goal, NodeId, Protocol};
+
+use crate::register_clients::view as clients;
+use crate::replicated_log::{ClientMessage, Command, LogEntry, Node, ReplicatedLog};
 
 pub use crate::facts::replicated_log::properties::{
     EXACTLY_ONCE as EXACTLY_ONCE_TEXT, STATE_MACHINES as STATE_MACHINES_TEXT,
 };
-use crate::register_clients::view as clients;
-use crate::replicated_log::{ClientMessage, Command, LogEntry, Node, ReplicatedLog};
 
 pub const SERVER: StaticText = StaticText::new("server", "服务器");
 

@@ -2,8 +2,9 @@
 
 use splitbrain_base::lang::{LocalizedText, StaticText};
 
-pub use crate::facts::swim::STATE_LABELS;
 use crate::swim::{Finding, Name, Spread, Status};
+
+pub use crate::facts::swim::STATE_LABELS;
 
 pub const MEMBER: StaticText = StaticText::new("member", "成员");
 

@@ -23,7 +23,7 @@ pub mod request;
 pub mod search;
 mod shapes;
 mod skipped;
-pub use splitbrain_presentation::lanes::transaction_text;
+pub use splitbrain_presentation::events::lanes::transaction_text;
 mod transactions;
 pub mod unused;
 pub mod verdicts;
@@ -211,6 +211,7 @@ impl ImportedHistory {
         let level = self.offered()[0];
         let keys = self.keys.len();
         let count = self.history.operations.len();
+
         match self.status() {
             Status::Holds => localized!(
                 "{}. Operations checked: {count}.",

@@ -12,9 +12,9 @@ use splitbrain_draw::surface::use_size;
 use splitbrain_layout::axes::{Axes, View};
 use splitbrain_layout::side_row::least_height;
 use splitbrain_layout::{Point, Size};
-use splitbrain_presentation::lanes::verdict::JudgedLanes;
+use splitbrain_presentation::comparison::side_row::SideRow;
+use splitbrain_presentation::events::lanes::verdict::JudgedLanes;
 use splitbrain_presentation::player::{ClusterInfo, Moment};
-use splitbrain_presentation::side_row::SideRow;
 use splitbrain_render::rows::{are_distinct, row_name};
 use splitbrain_render::words::SideTitle;
 use splitbrain_scenario::comparison::SIDES_MAX;
@@ -178,6 +178,7 @@ fn head(props: &RowsProps, axes: &Axes, axis: NodeRef) -> Html {
         let at = Point::new(surface.local(&there, &event).x, 0.0);
         send.emit(Msg::Playback(PlaybackMsg::SoughtTo { time: clicked.time_at(at) }));
     });
+
     let view = TimelineView::Diagram;
     html! {
         <div class="row-grid row-axis">
@@ -210,6 +211,7 @@ fn row(props: &RowsProps, side: &Side, axes: &Axes, measured: NodeRef) -> Html {
     let least = least_height(side.row.clients.len(), side.row.servers.len());
     let manner = if props.has_manners { side.row.manner } else { None };
     let (name, more) = row_name(manner, &side.title, ui.lang);
+
     let alone = ui.send.reform(move |()| Msg::Side(SideMsg::Kept { side: index }));
     let on_enter = alone.clone();
     let onkeydown = Callback::from(move |event: KeyboardEvent| {
@@ -218,14 +220,17 @@ fn row(props: &RowsProps, side: &Side, axes: &Axes, measured: NodeRef) -> Html {
             on_enter.emit(());
         }
     });
+
     let send = ui.send.clone();
     let on_remove = Callback::from(move |event: MouseEvent| {
         // Otherwise the click would also focus the row that moves up into this place.
         event.stop_propagation();
         send.emit(Msg::Side(SideMsg::Removed { side: index }));
     });
+
     let remove = sentences::act_on(ui.t(words::SIDE_REMOVE), &side.title.whole(), ui.lang);
     let class = classes!("row-grid", "side-row", side.has_focus.then_some("focused"));
+
     html! {
         <section
             key={index} {class}

@@ -8,10 +8,11 @@ use splitbrain_presentation::note_text::NoteText;
 use splitbrain_presentation::refusal::{Refusal, Rule};
 use splitbrain_presentation::remark::RemarkKind::{Answer, Loss, Outcome, Step, Timeout};
 
+use crate::atomic_commit::shared;
+use crate::atomic_commit::shared::Note;
 use crate::atomic_commit::shared::sentence::Terms;
 use crate::atomic_commit::shared::transaction::Id;
 use crate::atomic_commit::shared::view::{labels, text};
-use crate::atomic_commit::shared::{self, Note};
 
 /// The rule of locking in the protocols that cannot turn it off.
 pub const LOCKING: Rule = Rule::fixed("Strict two-phase locking", "严格两阶段锁");

@@ -3,14 +3,12 @@
 use splitbrain_presentation::localized;
 use splitbrain_presentation::naming::Naming;
 use splitbrain_presentation::player::LocalizedText;
-use splitbrain_presentation::remark::RemarkKind::{self};
-use splitbrain_presentation::remark::{Remark, Remarked};
+use splitbrain_presentation::remark::{Remark, RemarkKind, Remarked};
+use splitbrain_sim::protocol::Protocol;
 
 use crate::atomic_commit::shared::transaction::Id;
-use crate::atomic_commit::shared::view::notes;
-use crate::atomic_commit::shared::view::{Variant, text};
+use crate::atomic_commit::shared::view::{Variant, notes, text};
 use crate::atomic_commit::shared::{Answer, Finding, Note, Outcome, Who};
-use splitbrain_sim::protocol::Protocol;
 
 pub fn remark<P>(variant: Variant, on: Remarked<P>, naming: Naming) -> Option<Remark>
 where

@@ -9,6 +9,7 @@ use crate::atomic_commit::shared::sentence::Terms;
 use crate::atomic_commit::shared::transaction::{Id, Members, Operation, Transaction};
 use crate::atomic_commit::shared::view::labels;
 use crate::atomic_commit::shared::{Finding, Outcome, Values};
+
 pub use crate::facts::atomic_commit::caveats::TOLD_WITH_THE_ANSWER;
 pub use crate::facts::atomic_commit::{PROPERTIES, STATE_LABELS};
 

@@ -9,15 +9,16 @@ use std::rc::Rc;
 use splitbrain_base::lang::LocalizedText;
 use splitbrain_base::localized;
 use splitbrain_presentation::remark::RemarkKind::{Outcome, Timeout};
-use splitbrain_presentation::ring_report::{Report, Subject};
+use splitbrain_presentation::topics::ring_report::{Report, Subject};
 use splitbrain_sim::protocol::NodeId;
 
 use crate::hash_ring::journal::{Cause, Declaration, Journal, JournalEntry};
 use crate::hash_ring::sides::Reach;
+use crate::hash_ring::{HashRing, name};
+
 pub use crate::hash_ring::view::reports::moves::{
     latest_move, latest_step, moves_keys, total_move,
 };
-use crate::hash_ring::{HashRing, name};
 
 /// The most keys or nodes that a sentence names.
 const NAMED_MAX: usize = 8;

@@ -8,7 +8,7 @@ use splitbrain_base::lang::{LocalizedText, StaticText};
 use splitbrain_base::localized;
 use splitbrain_base::prose::joined;
 use splitbrain_presentation::remark::RemarkKind::Outcome;
-use splitbrain_presentation::ring_report::{Report, Subject};
+use splitbrain_presentation::topics::ring_report::{Report, Subject};
 use splitbrain_sim::protocol::NodeId;
 
 use crate::hash_ring::arcs::ArcSet;
@@ -17,9 +17,8 @@ use crate::hash_ring::journal::JournalEntry;
 use crate::hash_ring::membership::differing;
 use crate::hash_ring::sides::Reach;
 use crate::hash_ring::table::Placement;
-use crate::hash_ring::view::reports::on_largest_side;
 use crate::hash_ring::view::reports::service::reachable_arcs;
-use crate::hash_ring::view::reports::{NAMED_MAX, list, node_list, so_many_keys};
+use crate::hash_ring::view::reports::{NAMED_MAX, list, node_list, on_largest_side, so_many_keys};
 use crate::hash_ring::{Algorithm, HashRing, name};
 
 /// The most owners that are listed with their keys.

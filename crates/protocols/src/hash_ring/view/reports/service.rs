@@ -5,15 +5,14 @@ use std::rc::Rc;
 use splitbrain_base::lang::LocalizedText;
 use splitbrain_base::localized;
 use splitbrain_presentation::remark::RemarkKind::{Loss, Outcome};
-use splitbrain_presentation::ring_report::{Report, Subject};
+use splitbrain_presentation::topics::ring_report::{Report, Subject};
 use splitbrain_sim::protocol::NodeId;
 
 use crate::hash_ring::HashRing;
 use crate::hash_ring::arcs::ArcSet;
 use crate::hash_ring::journal::{Cause, JournalEntry};
 use crate::hash_ring::sides::Reach;
-use crate::hash_ring::view::reports::on_largest_side;
-use crate::hash_ring::view::reports::{list, node_list, so_many_keys};
+use crate::hash_ring::view::reports::{list, node_list, on_largest_side, so_many_keys};
 use crate::hash_ring::view::unavailable::lost_text;
 
 /// The positions that the clients of the largest side cannot use.
