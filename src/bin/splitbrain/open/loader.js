@@ -11,7 +11,7 @@
 
   // After a reload, the address holds whatever the reader has changed or opened since.
   const length = files.reduce((sum, file) => sum + file.base64.length, 0);
-  const isTraceLost = location.hash === "#trace" && length > KEPT_LENGTH_MAX;
+  const isTraceLost = location.hash === "#trace" && (length > KEPT_LENGTH_MAX || !history.state);
   if (location.hash && location.hash !== fragment && !isTraceLost) return;
   const address = new URL(location.href);
   address.search ||= query;

@@ -2,11 +2,12 @@
 
 use splitbrain_base::lang::LocalizedText;
 use splitbrain_base::localized;
-use splitbrain_presentation::events::lanes::At;
-use splitbrain_presentation::player::{Moment, Player};
-use splitbrain_presentation::text::words::{name, names};
 use splitbrain_sim::fault::{Fault, MessageName};
 use splitbrain_sim::protocol::NodeId;
+
+use crate::events::lanes::At;
+use crate::player::{Moment, Player};
+use crate::text::words::{name, names};
 
 /// The two titles of a Byzantine fault: as injected by the reader ("You …"), and as part of the
 /// scenario. `None` for other faults.

@@ -2,14 +2,14 @@
 
 use splitbrain_base::lang::LocalizedText;
 use splitbrain_base::localized;
-use splitbrain_presentation::cluster::groups::cut_off;
-use splitbrain_presentation::events::lanes::At;
-use splitbrain_presentation::notes::unsent::unsent_by;
-use splitbrain_presentation::player::{Moment, Player};
-use splitbrain_presentation::text::words::{ms, name, names};
 use splitbrain_sim::fault::Fault;
 
-use crate::highlights::faults::faults_sentence;
+use crate::cluster::groups::cut_off;
+use crate::events::lanes::At;
+use crate::notes::unsent::unsent_by;
+use crate::player::{Moment, Player};
+use crate::text::words::{ms, name, names};
+use crate::notes::fault_titles::faults_sentence;
 
 /// The words for faults that share a highlight, and their sentence if that says more. A node's
 /// fault stands on its lane, so its words do not name it.
