@@ -4,7 +4,6 @@ use splitbrain_base::lang::{Lang, LocalizedText, StaticText};
 use splitbrain_base::localized;
 
 use crate::cluster::cluster_info::ClusterInfo;
-use crate::naming::Naming;
 use crate::remark::Remark;
 
 /// The rule behind a refusal.

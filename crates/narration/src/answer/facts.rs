@@ -13,8 +13,7 @@ use splitbrain_sim::protocol::NodeId;
 use splitbrain_sim::sort::sort_by_number;
 
 use crate::answer::deciding::follows_answer;
-use crate::answer::fate;
-use crate::answer::fate::{RequestFate, fate};
+use crate::answer::fate::{self, RequestFate, fate};
 use crate::answer::steps::is_workload;
 use crate::answer::takeovers::{add_inherited_writes, add_stale_leader};
 use crate::counts::{Absence, Standing, Tally};

@@ -8,22 +8,16 @@ use splitbrain_presentation::clients::ledger::Request;
 use splitbrain_presentation::events::lanes::Clients;
 use splitbrain_presentation::notes::reading::with_roles;
 use splitbrain_presentation::player::{Moment, Player};
-use splitbrain_presentation::text::words::{
-    as_clause, joined, name, paragraph, sentence, violated,
-};
+use splitbrain_presentation::text::words::{as_clause, joined, sentence};
 use splitbrain_sim::sort::sort_by_number;
 
 use crate::answer::facts::{Fact, Kind, answer_to};
-use crate::answer::fate::{RequestFate, fate};
+use crate::answer::fate::{self, RequestFate, fate};
 use crate::answer::reason::Reason;
-use crate::answer::reruns::Tested;
+use crate::answer::ring;
 use crate::answer::steps::is_workload;
-use crate::answer::takeovers::{
-    changes_of_leader, last_handover, survival, two_leaders, untold_handover,
-};
-use crate::answer::{fate, ring};
-use crate::ending_text::{clause, in_words};
-use crate::news::is_late;
+use crate::answer::takeovers::survival;
+use crate::ending_text::clause;
 use crate::outcome::Outcome;
 use crate::requests::client_requests;
 

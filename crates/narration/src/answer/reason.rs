@@ -7,7 +7,7 @@ use splitbrain_base::lang::LocalizedText;
 use splitbrain_base::localized;
 use splitbrain_presentation::events::lanes::{At, Clients};
 use splitbrain_presentation::player::{EventCategory, Player};
-use splitbrain_presentation::text::words::{as_clause, name, spaced};
+use splitbrain_presentation::text::words::{as_clause, spaced};
 
 use crate::answer::facts::{Fact, Kind};
 use crate::answer::reruns::{KeyStep, Tested};

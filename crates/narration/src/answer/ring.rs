@@ -1,10 +1,8 @@
 //! The lead of a hash ring's run. It quotes the ring's view, and leaves catching up to the rows.
 
 use splitbrain_base::lang::LocalizedText;
-use splitbrain_base::localized;
 use splitbrain_presentation::events::lanes::OperationEnd;
 use splitbrain_presentation::player::{Moment, Player};
-use splitbrain_presentation::text::words::{as_clause, sentence};
 use splitbrain_presentation::topics::ring_report::Subject;
 
 use crate::answer::facts::{Fact, Kind};

@@ -10,7 +10,6 @@ use splitbrain_presentation::topics::logs::Origin;
 
 use crate::answer::facts::{Fact, Kind};
 use crate::answer::fate;
-use crate::answer::reason::Reason;
 use crate::outcome::Outcome;
 
 /// The fewest changes of leader that are a result in themselves.

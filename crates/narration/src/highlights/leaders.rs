@@ -2,23 +2,15 @@
 
 use splitbrain_base::lang::LocalizedText;
 use splitbrain_base::localized;
-use splitbrain_presentation::cluster::roles::{NodeRole, RoleSpan, RoleStyle, TermKind};
+use splitbrain_presentation::cluster::roles::{RoleSpan, RoleStyle, TermKind};
 use splitbrain_presentation::events::lanes::{At, Clients};
-use splitbrain_presentation::player::{ClusterInfo, EventCategory, FaultOutcome, Player};
+use splitbrain_presentation::notes::fault_titles::noun;
+use splitbrain_presentation::player::{EventCategory, FaultOutcome, Player};
 use splitbrain_presentation::remark::{Remark, RemarkKind};
 use splitbrain_presentation::text::words::{ms, name, names};
 use splitbrain_sim::protocol::NodeId;
 
 use crate::highlights::{Highlight, Highlights, Rank, Topic};
-
-/// A leader's role as a noun inside a sentence. `None` if several nodes have a role of that name,
-/// as in a script, or if the name is a single letter.
-pub fn noun(cluster: &ClusterInfo, role: NodeRole) -> Option<LocalizedText> {
-    let namesakes =
-        cluster.nodes.iter().filter(|node| node.role.en.eq_ignore_ascii_case(role.name.en));
-    let is_own = namesakes.count() <= 1 && role.name.en.len() > 1;
-    is_own.then(|| LocalizedText::new(role.name.en.to_ascii_lowercase(), role.name.zh))
-}
 
 impl Highlights {
     /// Adds a highlight if a node becomes leader in this event.

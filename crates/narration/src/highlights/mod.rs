@@ -1,11 +1,9 @@
 //! The notable events of a run, described in sentences and ranked. Scanning is incremental, so a
 //! run that keeps growing stays cheap.
 
-mod byzantine;
 pub(crate) mod clients;
 pub mod counts;
 mod fault_effects;
-pub mod fault_words;
 pub mod faults;
 pub mod latest_input;
 pub mod leaders;
@@ -21,6 +19,9 @@ use splitbrain_base::localized;
 use splitbrain_presentation::cluster::roles::NodeRole;
 use splitbrain_presentation::comparison::identity::fingerprint;
 use splitbrain_presentation::events::lanes::At;
+pub(super) use splitbrain_presentation::notes::fault_titles::{
+    faults_sentence, is_cut, share_highlight,
+};
 use splitbrain_presentation::notes::traffic::{FLIGHTS_MAX, Traffic};
 use splitbrain_presentation::player::{EventCategory, Moment, Player};
 use splitbrain_presentation::refusal::Refusal;
@@ -34,9 +35,7 @@ use splitbrain_sim::time::Time;
 
 use crate::counts::CountLog;
 pub(super) use crate::highlights::clients::request_sentence;
-pub(super) use crate::highlights::faults::{
-    fault_sentence, faults_sentence, is_cut, is_repair, share_highlight,
-};
+pub(super) use crate::highlights::faults::{fault_sentence, is_repair};
 pub use crate::highlights::selection::NOTE_MS_MIN;
 use crate::news::RefusalFilter;
 use crate::noticed::evidence;

@@ -6,10 +6,10 @@ use splitbrain_sim::fault::Fault;
 
 use crate::cluster::groups::cut_off;
 use crate::events::lanes::At;
+use crate::notes::fault_titles::faults_sentence;
 use crate::notes::unsent::unsent_by;
 use crate::player::{Moment, Player};
 use crate::text::words::{ms, name, names};
-use crate::notes::fault_titles::faults_sentence;
 
 /// The words for faults that share a highlight, and their sentence if that says more. A node's
 /// fault stands on its lane, so its words do not name it.

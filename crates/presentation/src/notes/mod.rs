@@ -1,6 +1,9 @@
 //! The notes beside a run, as far as drawings need them. `splitbrain-narration` writes them.
 
+mod byzantine;
 pub mod dead_end;
+pub mod fault_titles;
+pub mod fault_words;
 pub mod reading;
 pub mod scene;
 pub mod schedule;

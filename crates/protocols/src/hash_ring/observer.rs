@@ -283,7 +283,7 @@ impl Observer {
             let crashed =
                 (0..ring.count()).map(|id| world.node(NodeId(id))).filter(|it| it.state.is_none());
             let on_disks =
-                crashed.flat_map(|node| &node.synced.written).filter(|(of, _)| *of == key);
+                crashed.flat_map(|node| node.synced.written.iter()).filter(|(of, _)| **of == key);
             if let Some(latest) = versions.last().filter(|latest| !running.contains(latest))
                 && self
                     .lineage(key, on_disks.map(|(_, version)| *version).collect(), None)

@@ -1,8 +1,8 @@
 //! The words and bars of faults.
 
-use splitbrain_narration::highlights::fault_words::fault_words;
-use splitbrain_narration::highlights::faults::share_highlight;
 use splitbrain_presentation::events::lanes::At;
+use splitbrain_presentation::notes::fault_titles::share_highlight;
+use splitbrain_presentation::notes::fault_words::fault_words;
 use splitbrain_presentation::player::{EventCategory, FaultOutcome, Hue};
 use splitbrain_sim::protocol::NodeId;
 

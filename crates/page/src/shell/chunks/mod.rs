@@ -15,9 +15,9 @@ pub(crate) mod browser;
 pub mod tables;
 pub mod wanted;
 
-use ::splitbrain_catalog as catalog;
 use splitbrain_base::chunk;
 use splitbrain_base::chunk::{Chunk, File};
+use splitbrain_catalog as catalog;
 use splitbrain_catalog::own_scripts::MISTAKES;
 use splitbrain_check::search_job::{SearchReport, SearchRequest};
 use splitbrain_draw::figure::Drawings;
@@ -28,14 +28,14 @@ use splitbrain_presentation::playback::deferred::{Analysis, Deferred, Inspection
 use splitbrain_presentation::player::LocalizedText;
 use splitbrain_search::glossary::{anchor_of, definition, mentions};
 
-use crate::features;
-use crate::features::comparison::side_rows;
+use crate::features::comparison::{self, side_rows};
 use crate::features::sharing::{gif_encoder, import_export};
 use crate::features::{
-    comparison, dialogs, editor, edits, faults, figure, gallery, grid, lanes, logs, pictures, ring,
+    self, dialogs, editor, edits, faults, figure, gallery, grid, lanes, logs, pictures, ring,
     search, selection, story,
 };
 use crate::shell::app::{details, full_page, modal, panels, stage, timeline_tab};
+#[cfg(all(browser, not(test)))]
 use crate::shell::browser::canvas::paint;
 use crate::shell::chunks::tables::{
     Code, Editing, Experiment, Figure, FullPage, Grid, Lanes, Logs, Ring, Servers, Stripe, Text,
@@ -46,9 +46,9 @@ use crate::shell::{host_events, input, keyboard};
 use crate::state::imported_file::TRACE_ADDRESS;
 use crate::state::model::Model;
 use crate::state::sharing::StartGif;
-use crate::tools::explorer::engine;
-use crate::tools::explorer::engine::{Engine, ScenarioLinks};
-use crate::tools::{code, experiments, explorer, imported_history, imported_trace, servers};
+use crate::tools::explorer;
+use crate::tools::explorer::engine::{self, Engine, ScenarioLinks};
+use crate::tools::{code, experiments, imported_history, imported_trace, servers};
 use crate::ui::context::{
     CodeViews, DrawGallery, DrawSide, EditingViews, EditorViews, ExperimentViews, FullPageViews,
     GridViews, LaneViews, LoadedViews, LogViews, RingViews, SearchViews, TextViews, TraceViews,
@@ -56,8 +56,6 @@ use crate::ui::context::{
 };
 use crate::ui::derived;
 use crate::ui::glossary::{Define, Glossary};
-
-#[cfg(all(browser, not(test)))]
 
 type Css = &'static str;
 type Decode = fn(&[u8]) -> DecodedFile<'_>;
