@@ -123,7 +123,7 @@ pub fn file(model: &mut Model, name: &str, bytes: &[u8]) -> Outcome {
             if name.is_empty()
                 && model.editor.draft.as_ref().is_some_and(|it| !it.errors.is_empty())
             {
-                model.drafts.untouched = Some((model.generation, model.editor.changes));
+                model.drafts.untouched = Some(model.changes());
             }
             show_address(cmds, model)
         }

@@ -13,11 +13,18 @@ use crate::state::text_scenario::TextState;
 pub struct Document {
     pub scenario: ValidScenario,
     /// The scenario that its notes were written for.
-    pub(super) notes_of: Option<ValidScenario>,
+    pub notes_of: Option<ValidScenario>,
     pub text: TextState,
     /// The script in the editor, valid or not.
     pub script: Option<Rc<Draft>>,
     /// The half-written note.
     pub note: Option<NoteDraft>,
-    pub(super) is_note_open: bool,
+    pub is_note_open: bool,
+}
+
+impl Document {
+    /// Whether the user has typed anything that its scenario lacks.
+    pub(crate) fn has_writing(&self) -> bool {
+        self.text.is_written() || self.script.is_some() || self.note.is_some()
+    }
 }

@@ -34,8 +34,8 @@ impl DraftState {
 /// A run that the user has made and then left.
 #[derive(Debug)]
 pub struct LeftRun {
-    /// Its draft at that time.
-    pub draft: Rc<Item>,
+    /// Its draft at that time, with the steps that lead to it.
+    pub draft: Item,
     pub playhead: Moment,
     pub reason: Reason,
 }
@@ -53,11 +53,13 @@ pub enum Reason {
     Switched,
 }
 
-/// A key of the browser's storage, and its value.
-#[derive(Debug, PartialEq)]
+/// A draft as the browser's storage has it. The key is empty if only this tab's memory has it.
+#[derive(Clone, Debug, PartialEq)]
 pub struct Item {
     pub key: String,
     pub value: String,
+    /// Its steps of Undo and Redo. Empty for the open draft, whose steps the model has.
+    pub steps: String,
 }
 
 #[derive(Clone, Debug, PartialEq)]

@@ -1,5 +1,6 @@
 //! Earlier versions of the scenario, and the messages that edit it.
 
+use std::cell::OnceCell;
 use std::rc::Rc;
 
 use splitbrain_presentation::player::{FaultOutcome, Moment};
@@ -11,6 +12,9 @@ use splitbrain_sim::time::Time;
 use crate::state::document::Document;
 use crate::state::drafts::Item;
 use crate::state::playback::RunLength;
+
+/// The most steps of Undo. The manual gives this number.
+pub(crate) const UNDO_MAX: usize = 200;
 
 /// The earlier versions of the scenario.
 #[derive(Clone, Debug, Default)]
@@ -41,6 +45,8 @@ pub struct Version {
     pub length: RunLength,
     /// Its draft, if the user has made it.
     pub draft: Option<Rc<Item>>,
+    /// Its line among a draft's steps, which is encoded only once.
+    pub line: OnceCell<Rc<str>>,
 }
 
 /// Edits of rules and setup, and moves among the versions of the scenario.

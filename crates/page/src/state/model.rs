@@ -275,7 +275,12 @@ impl Model {
     pub(crate) fn leave_draft(&mut self) {
         self.drafts.open = None;
         self.drafts.unsaved = None;
-        self.drafts.untouched = Some((self.generation, self.editor.changes));
+        self.drafts.untouched = Some(self.changes());
+    }
+
+    /// The numbers of runs and of texts so far, one of which any edit raises.
+    pub(crate) fn changes(&self) -> (u32, u32) {
+        (self.generation, self.editor.changes)
     }
 
     /// Closes the menu of a node, a message or faults, and plays on if the run has paused for it.

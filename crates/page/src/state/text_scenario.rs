@@ -59,8 +59,8 @@ pub struct ScenarioText {
     pub text: String,
     /// The payload of the link that carries run and text; empty if there is none.
     pub link: String,
-    /// The steps and errors, of a type that only their chunk knows. Until it has loaded, a text
-    /// from a link has nothing but its `link`.
+    /// The steps and errors, of a type that only their chunk knows. `None` until the text is read;
+    /// one from a link has nothing but its `link` until then.
     pub reading: Option<Box<dyn Any>>,
 }
 

@@ -8,7 +8,7 @@ use yew::functional::Hook;
 use yew::prelude::*;
 
 use crate::features::drafts::storage::{self, Work};
-use crate::features::drafts::strings as words;
+use crate::features::drafts::{steps, strings as words};
 use crate::state::drafts::{DraftMsg, Item};
 use crate::state::model::{Model, Place};
 use crate::ui::context::{RenderContext, UiContext};
@@ -38,7 +38,7 @@ fn use_list(props: &ListProps) -> Html {
     let delete = {
         let (platform, deleted) = (ui.platform.clone(), deleted.clone());
         Callback::from(move |items: Vec<Rc<Item>>| {
-            items.iter().for_each(|item| platform.storage().remove(&item.key));
+            items.iter().for_each(|item| storage::delete(&*platform, item));
             deleted.set(items);
         })
     };
@@ -46,7 +46,7 @@ fn use_list(props: &ListProps) -> Html {
         let (platform, deleted) = (ui.platform.clone(), deleted.clone());
         Callback::from(move |_: MouseEvent| {
             let mut left = (*deleted).clone();
-            left.retain(|item| !platform.storage().set(&item.key, &item.value));
+            left.retain(|item| !storage::undelete(&*platform, item));
             deleted.set(left);
         })
     };
@@ -54,9 +54,16 @@ fn use_list(props: &ListProps) -> Html {
     let earlier = storage::refreshed(&*ui.platform, &props.earlier);
     let mut others = storage::all(&*ui.platform);
     others.retain(|(item, _)| earlier.iter().all(|(known, _)| known.key != item.key));
+    let is_latest_written = others.first().is_some_and(|(_, work)| work.is_written);
     let (written, edited): (Vec<_>, Vec<_>) =
         others.into_iter().partition(|(_, work)| work.is_written);
-    let runs: Vec<Rc<Item>> = edited.iter().map(|(item, _)| item.clone()).collect();
+    let runs = edited.iter().filter(|(_, work)| !work.is_copy).map(|(item, _)| item.clone());
+    let runs: Vec<Rc<Item>> = runs.collect();
+    // The latest draft comes first, so that a phone shows it without scrolling.
+    let mut groups = [(words::WRITTEN, &written), (words::EDITED, &edited)];
+    if !is_latest_written {
+        groups.reverse();
+    }
     html! {
         <div class="drafts">
             <p class="hint">{ ui.t(words::KEPT) }</p>
@@ -64,8 +71,7 @@ fn use_list(props: &ListProps) -> Html {
                 <p>{ ui.t(words::NONE) }</p>
             }
             { group(ui, words::EARLIER, &earlier, &delete) }
-            { group(ui, words::WRITTEN, &written, &delete) }
-            { group(ui, words::EDITED, &edited, &delete) }
+            { for groups.map(|(heading, drafts)| group(ui, heading, drafts, &delete)) }
             <div class="buttons">
                 if props.has_run {
                     <button type="button" onclick={ui.on_click(DraftMsg::KeepAsked)}>
@@ -75,7 +81,7 @@ fn use_list(props: &ListProps) -> Html {
                 if !deleted.is_empty() {
                     <button type="button" onclick={undo}>{ ui.t(words::UNDO_DELETE) }</button>
                 }
-                if edited.len() > 1 {
+                if runs.len() > 1 {
                     <button type="button" onclick={delete.reform(move |_| runs.clone())}>
                         { ui.t(words::DELETE_ALL) }
                     </button>
@@ -122,6 +128,14 @@ fn title<'a>(ui: &UiContext, work: &'a Work) -> &'a str {
 
 fn open_button(ui: &UiContext, item: &Rc<Item>, work: &Work) -> Html {
     let open = ui.on_click(DraftMsg::Opened(item.clone()));
+    let mark = if item.key.is_empty() {
+        Some(words::UNSAVED)
+    } else if work.is_copy {
+        Some(words::COPY)
+    } else {
+        work.is_automatic.then_some(words::AUTOMATIC)
+    };
+    let undone = steps::undone(&item.steps);
     html! {
         <button type="button" class="quiet draft" onclick={open}>
             <b>{ title(ui, work) }</b>
@@ -129,9 +143,13 @@ fn open_button(ui: &UiContext, item: &Rc<Item>, work: &Work) -> Html {
                 <small>{ &work.detail }</small>
             }
             <small>
-                { words::age(work.saved_ms, ui.platform.unix_ms(), ui.lang) }
-                if work.is_automatic {
-                    { " · " }{ ui.t(words::AUTOMATIC) }
+                if !item.key.is_empty() {
+                    { words::age(work.saved_ms, ui.platform.unix_ms(), ui.lang) }
+                    { mark.map(|_| " · ") }
+                }
+                { mark.map(|mark| ui.t(mark)) }
+                if undone > 0 {
+                    { " · " }{ words::undone(undone, ui.lang) }
                 }
             </small>
         </button>

@@ -2,6 +2,9 @@
 
 pub(crate) mod earlier;
 pub(crate) mod list;
+pub(crate) mod replaced;
+pub(crate) mod screen;
+pub(crate) mod steps;
 pub(crate) mod storage;
 pub(crate) mod strings;
 pub(crate) mod update;

@@ -10,9 +10,13 @@ words! {
         "你编写或修改的内容会保存在此浏览器中，直到你删除它，或浏览器清除本站数据。自动保留的早先运行只保存最近 50 个。可以通过“分享”另存一份。";
     EARLIER: "Earlier runs of this visit", "本次访问中早先的运行";
     EARLIER_IS_KEPT: "The earlier run is kept.", "之前的运行已保留。";
+    EARLIER_IS_UNSAVED: "The earlier run is not saved, and a reload loses it.",
+        "之前的运行没有保存，刷新页面后就会丢失。";
     OPEN_IT: "Open it", "打开";
     KEEP_RUN: "Keep a copy of this run", "为当前运行保留副本";
     AUTOMATIC: "kept automatically", "自动保留";
+    COPY: "kept copy", "保留的副本";
+    UNSAVED: "not saved", "未保存";
     NONE: "No drafts yet.", "还没有草稿。";
     WRITTEN: "Scripts, scenarios and notes", "脚本、场景和讲解";
     EDITED: "Edited runs", "修改过的运行";
@@ -43,6 +47,11 @@ pub fn with_faults(title: String, faults: usize, lang: Lang) -> String {
         1 => text!(lang, "{title} · 1 fault", "{title} · 1 个故障"),
         _ => text!(lang, "{title} · {faults} faults", "{title} · {faults} 个故障"),
     }
+}
+
+pub fn undone(steps: usize, lang: Lang) -> String {
+    let s = if steps == 1 { "" } else { "s" };
+    text!(lang, "{steps} step{s} to redo", "可重做 {steps} 步")
 }
 
 pub fn age(saved_ms: u64, now_ms: u64, lang: Lang) -> String {

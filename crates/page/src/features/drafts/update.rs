@@ -2,25 +2,28 @@
 
 use std::rc::Rc;
 
+use splitbrain_base::chunk::File;
 use splitbrain_base::lang::Lang;
 use splitbrain_base::text;
 use splitbrain_catalog as catalog;
+use splitbrain_presentation::player::Moment;
 use splitbrain_presentation::scripted;
 use splitbrain_render::story::subject::has_story_of_gallery;
-use splitbrain_scenario::file;
+use splitbrain_scenario::validate::ValidScenario;
 use splitbrain_sim::time::Time;
 
+use crate::features::drafts::screen::Screen;
 use crate::features::drafts::storage::{Work, title_of_script};
-use crate::features::drafts::strings;
+use crate::features::drafts::{steps, strings};
 use crate::features::edits::update::present_version;
 use crate::features::sharing::import_export;
 use crate::features::{editor, edits, playback};
 use crate::state::document::Document;
 use crate::state::drafts::{DraftMsg, Item, Reason};
+use crate::state::edits::EditHistory;
 use crate::state::model::{Model, Place, Run};
 use crate::state::msg::{Cmd, Outcome};
-use crate::state::playback::Endless;
-use crate::state::story::NoteDraft;
+use crate::state::playback::RunLength;
 use crate::ui::strings::sentences;
 
 /// The number of faults that a draft names in the list.
@@ -28,33 +31,26 @@ const DETAIL_FAULTS: usize = 2;
 
 /// The work on the open scenario, which has this link if one can hold it.
 pub fn work_of(model: &Model, link: Option<&str>) -> Option<Work> {
-    let run = model.run()?;
-    let Document { scenario: whole, text, note, .. } = &model.document()?;
+    let (run, version) = (model.run()?, present_version(model)?);
+    let Document { scenario: whole, text, note, .. } = &version.document;
     let lang = model.settings.lang;
+    // In a comparison, the editor has the script of the side with the focus.
     let script = editor::update::draft(model);
-    let note = note.as_ref();
     let has_own_story = whole.story != Default::default() && !has_story_of_gallery(whole);
     let title = match (whole.story.title.get(lang), script) {
         ("", Some(script)) => title_of_script(&script.text),
         ("", None) => run.cluster.protocol.get(lang).into(),
         (title, _) => title.into(),
     };
-    let file = || file::to_json(whole, None, &catalog::protocols()).ok();
     Some(Work {
         title: strings::with_faults(title, whole.faults.len(), lang),
         detail: detail(run, script.map(|script| script.text.as_str()), lang),
-        saved_ms: 0,
-        is_automatic: false,
-        playhead_us: run.playhead.time.us(),
-        playhead_events: run.playhead.applied,
         is_written: script.is_some() || note.is_some() || has_own_story || text.is_written(),
         base: whole.base.unwrap_or_default().into(),
-        run: link.map(String::from).or_else(file)?,
         script: script.map(|script| script.text.clone()),
         hidden: script.map_or(0, |script| script.hidden),
-        text: text.unlinked().map(String::from),
-        note: note.map(|note| note.text.clone()).unwrap_or_default(),
-        note_us: note.map_or(0, |note| note.at.us()),
+        screen: Some(Screen::of(model)),
+        ..steps::work_of(&version, link.map(String::from).or_else(|| steps::encode(whole))?)
     })
 }
 
@@ -86,85 +82,135 @@ pub fn update(model: &mut Model, msg: &DraftMsg) -> Outcome {
             Ok(Vec::new())
         }
         DraftMsg::Returned { draft, playhead, earlier } => {
-            let cmds = draft.as_ref().map_or(Ok(Vec::new()), |item| restore(model, item))?;
-            model.edits.earlier = earlier.clone();
-            if playhead.time > Time::ZERO {
+            let mut cmds = Vec::new();
+            // The user may have edited the run while a chunk was on its way.
+            if let Some(item) = draft
+                && model.edits.undo.is_empty()
+            {
+                cmds = resume(model, item, *playhead)?;
+            } else if playhead.time > Time::ZERO {
                 playback::update::return_to(model, *playhead);
             }
+            model.edits.earlier = earlier.clone();
             Ok(cmds)
         }
     }
 }
 
-fn open(model: &mut Model, item: &Rc<Item>) -> Outcome {
-    let Some(work) = Work::read(item) else { return Ok(Vec::new()) };
+/// A draft for which all chunks have loaded, so that opening it can't stop halfway.
+struct Decoded {
+    work: Work,
+    /// `None` if its run no longer opens.
+    scenario: Option<ValidScenario>,
+    notes_of: Option<ValidScenario>,
+    edits: EditHistory,
+}
+
+fn decode(item: &Item) -> Result<Option<Decoded>, &'static File> {
+    let Some(work) = Work::read(item) else { return Ok(None) };
     if work.script.is_some() {
         catalog::scripts::script_reader()?;
     }
-    let playhead = work.playhead();
+    let (scenario, notes_of) = (steps::decode(&work.run)?, steps::decode(&work.notes_of)?);
+    Ok(Some(Decoded { work, scenario, notes_of, edits: steps::read(&item.steps)? }))
+}
+
+/// Opens a draft from a list, in a new entry of the browser's history.
+fn open(model: &mut Model, item: &Item) -> Outcome {
+    let Some(draft) = decode(item)? else { return Ok(Vec::new()) };
 
     // Among the runs of one visit, the open run and the earlier one change places.
     let mut earlier = model.edits.earlier.clone();
-    let is_it =
-        |known: &Rc<Item>| if item.key.is_empty() { known == item } else { known.key == item.key };
+    let is_it = |known: &Rc<Item>| {
+        if item.key.is_empty() { **known == *item } else { known.key == item.key }
+    };
     let is_of_visit = model.place == Place::Run && earlier.iter().any(is_it);
     earlier.retain(|known| !is_it(known));
-    let present = present_version(model);
+    let left = present_version(model).map(|version| (version, steps::of(&model.edits)));
 
-    let mut cmds = if work.run.starts_with('{') {
+    let mut cmds = open_run(model, &draft.work)?;
+    if model.notices.problem.is_some() {
+        return Ok(cmds);
+    }
+    cmds.extend([Cmd::AddEntry, Cmd::ShowLink]);
+    let playhead = draft.work.playhead();
+    cmds.extend(restore(model, item, draft, playhead));
+
+    if is_of_visit && let Some((version, steps)) = left {
+        model.edits.earlier = earlier;
+        edits::earlier::keep(model, &version, steps, Reason::Switched);
+    }
+    Ok(cmds)
+}
+
+/// Goes on with the draft of the entry whose address has just opened.
+fn resume(model: &mut Model, item: &Item, playhead: Moment) -> Outcome {
+    let Some(draft) = decode(item)? else { return Ok(Vec::new()) };
+
+    // The draft may have been edited since, in another entry.
+    let open = model.run().and_then(|run| run.whole.as_ref());
+    let mut cmds = Vec::new();
+    if draft.scenario.is_some() && draft.scenario.as_ref() != open {
+        cmds = open_run(model, &draft.work)?;
+        cmds.push(Cmd::ShowLink);
+    }
+
+    cmds.extend(restore(model, item, draft, playhead));
+    Ok(cmds)
+}
+
+fn open_run(model: &mut Model, work: &Work) -> Outcome {
+    let cmds = if work.run.starts_with('{') {
         import_export::open_file(model, &work.run)?
     } else {
         import_export::open_link(model, &work.run, false)?
     };
     // A script is worth more than a run that no longer opens.
-    if let Some(script) = work.script
-        && model.notices.problem.is_some()
-    {
-        cmds = editor::update::open(model, &script)?;
+    match &work.script {
+        Some(script) if model.notices.problem.is_some() => editor::update::open(model, script),
+        _ => Ok(cmds),
     }
-    if model.notices.problem.is_some() {
-        return Ok(cmds);
-    }
-
-    if playhead.time > Time::ZERO {
-        playback::update::return_to(model, playhead);
-    }
-    cmds.extend([Cmd::AddEntry, Cmd::ShowLink]);
-    cmds.extend(restore(model, item)?);
-    if is_of_visit && let Some(present) = present {
-        model.edits.earlier = earlier;
-        // A link does not say that its run is a sandbox.
-        if present.length.endless == Some(Endless::Sandbox) {
-            model.playback.length.endless = present.length.endless;
-        }
-        edits::earlier::keep(model, &present, Reason::Switched);
-    }
-    Ok(cmds)
 }
 
-/// Adds the texts that only the draft has to its open run.
-fn restore(model: &mut Model, item: &Rc<Item>) -> Outcome {
-    let Some(work) = Work::read(item) else { return Ok(Vec::new()) };
-    let mut cmds = Vec::new();
-    if let Some(script) = &work.script {
-        catalog::scripts::script_reader()?;
-        cmds = editor::update::restore(model, script, work.hidden);
+/// Gives the draft's run, which is open, all that its link lacks.
+fn restore(model: &mut Model, item: &Item, draft: Decoded, playhead: Moment) -> Vec<Cmd> {
+    let Decoded { work, notes_of, edits, .. } = draft;
+    let Some(scenario) = model.run().and_then(|run| run.whole.clone()) else { return Vec::new() };
+    model.restore(steps::document_of(&work, scenario, notes_of));
+    model.edits = edits;
+    // The link may have been narrated already, as a run that is no sandbox and has no edits.
+    model.story.told = None;
+
+    if let Some(screen) = work.screen {
+        // The link's hash is that of the run before it grows any further.
+        playback::update::check_provenance(model);
+        model.playback.length = steps::length_of(&work);
+        if model.playback.length != RunLength::default() {
+            model.provenance = None;
+        }
+        screen.show(model, playhead);
+    } else {
+        show_as_link(model, playhead);
     }
-    model.text.typed = work.text;
+
+    // Nothing is saved until the user changes something.
+    model.leave_draft();
+    let slot = if item.key.is_empty() { &mut model.drafts.unsaved } else { &mut model.drafts.open };
+    *slot = Some(Rc::new(Item { steps: String::new(), ..item.clone() }));
+
+    work.script.map_or_else(Vec::new, |script| editor::update::restore(model, &script, work.hidden))
+}
+
+/// Shows a draft that does not say how, with what was being written in view.
+fn show_as_link(model: &mut Model, playhead: Moment) {
     if model.text.is_written() {
         model.show_text();
     }
-    if !work.note.is_empty() {
-        let at = Time(work.note_us);
+    if playhead.time > Time::ZERO {
+        playback::update::return_to(model, playhead);
+    }
+    if let Some(at) = model.story.writing.as_ref().map(|note| note.at) {
         model.playback.playing = false;
         playback::update::seek(model, at);
-        model.story.writing = Some(NoteDraft { at, text: work.note, old: None });
     }
-    if item.key.is_empty() {
-        model.drafts.unsaved = Some(item.clone());
-    } else {
-        model.drafts.open = Some(item.clone());
-    }
-    model.edits.is_of_draft = true;
-    Ok(cmds)
 }

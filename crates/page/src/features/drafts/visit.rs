@@ -2,9 +2,9 @@
 
 use std::rc::Rc;
 
+use crate::features::drafts::screen::Screen;
 use crate::features::edits::update::present_version;
 use crate::features::open::open_fresh;
-use crate::features::playback::update::return_to;
 use crate::features::search;
 use crate::state::drafts::Item;
 use crate::state::edits::{EditHistory, Version};
@@ -14,13 +14,8 @@ use crate::state::msg::Cmd;
 pub struct Visit {
     version: Version,
     edits: EditHistory,
-    side: usize,
+    screen: Screen,
     was_playing: bool,
-    was_held: bool,
-    waits_at_notes: bool,
-    shows_write: bool,
-    is_bare: bool,
-    shows_protocol: bool,
     saved: Option<Rc<Item>>,
     unsaved: Option<Rc<Item>>,
 }
@@ -34,13 +29,8 @@ impl Visit {
         Some(Visit {
             version: present_version(model)?,
             edits: model.edits.clone(),
-            side: model.side,
+            screen: Screen::of(model),
             was_playing: model.playback.playing,
-            was_held: model.playback.is_held,
-            waits_at_notes: model.story.waits_at_notes,
-            shows_write: model.editor.shows_write,
-            is_bare: model.story.is_bare,
-            shows_protocol: model.editor.shows_protocol,
             saved: model.drafts.open.clone(),
             unsaved: model.drafts.unsaved.clone(),
         })
@@ -49,17 +39,11 @@ impl Visit {
     pub fn resume(self, model: &mut Model) -> Vec<Cmd> {
         model.notices.begin_navigation();
         search::update::leave(model);
-        model.story.waits_at_notes = self.waits_at_notes;
-        model.editor.shows_write = self.shows_write;
         let cmds = open_fresh(model, self.version.document.scenario.clone(), None);
         model.edits = self.edits;
-        model.side = self.side;
         model.playback.length = self.version.length;
-        return_to(model, self.version.playhead);
+        self.screen.show(model, self.version.playhead);
         model.playback.playing = self.was_playing;
-        model.playback.is_held = self.was_held;
-        model.story.is_bare = self.is_bare;
-        model.editor.shows_protocol = self.shows_protocol;
         model.restore(self.version.document);
         model.drafts.open = self.saved;
         model.drafts.unsaved = self.unsaved;

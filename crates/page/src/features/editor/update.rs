@@ -198,10 +198,7 @@ pub fn restore(model: &mut Model, text: &str, hidden: usize) -> Vec<Cmd> {
     let Some((scripts, running)) = model.run().and_then(|run| run.script()?.source()) else {
         return Vec::new();
     };
-    let fits = text.len().checked_sub(hidden).is_some_and(|end| text.is_char_boundary(end));
-    let hidden = if fits { hidden } else { 0 };
-    let errors = (scripts.errors)(text);
-    let draft = Draft { text: text.into(), running: running.into(), errors, hidden };
+    let draft = Draft::stored(scripts, text, hidden, running);
     model.editor.draft = Some(Rc::new(draft.clone()));
     if draft.text == draft.running { Vec::new() } else { run_draft(model, scripts, &draft) }
 }

@@ -3,13 +3,15 @@
 use splitbrain_scenario::scenario::Scenario;
 use splitbrain_sim::time::Time;
 
-use crate::state::drafts::{LeftRun, Reason};
+use crate::features::drafts::steps;
+use crate::state::drafts::{Item, LeftRun, Reason};
 use crate::state::edits::Version;
 use crate::state::model::Model;
 
-/// Hands a version to the store, unless the user has not made it.
-pub fn keep(model: &mut Model, version: &Version, reason: Reason) {
-    if let Some(draft) = version.draft.clone() {
+/// Hands a version and its steps to the store, unless the user has not made it.
+pub fn keep(model: &mut Model, version: &Version, steps: String, reason: Reason) {
+    if let Some(draft) = &version.draft {
+        let draft = Item { steps, ..Item::clone(draft) };
         model.drafts.left.push(LeftRun { draft, playhead: version.playhead, reason });
     }
 }
@@ -25,18 +27,22 @@ pub fn keep_lost(model: &mut Model, before: &Version, after: &Scenario, watched_
         changed_from = changed_from.min(at + 1);
     }
     if changed_from < watched_until {
-        keep(model, before, Reason::Changed);
+        keep(model, before, steps::write(&model.edits.undo, &[]), Reason::Changed);
         model.playback.watched_until = changed_from;
     }
 
-    // Redo's other versions are steps on the way to its last one.
-    if let Some(last) = std::mem::take(&mut model.edits.redo).first() {
-        let undone = &last.document.scenario;
-        let is_made_again =
-            undone.eq_ignoring_names(&Scenario { until: undone.until, ..after.clone() });
-        if !is_made_again {
-            keep(model, last, Reason::Discarded);
-        }
+    let redo = std::mem::take(&mut model.edits.redo);
+    let Some((last, between)) = redo.split_first() else { return };
+    let undone = &last.document;
+    let is_made_again = between.is_empty()
+        && !undone.has_writing()
+        && undone
+            .scenario
+            .eq_ignoring_names(&Scenario { until: undone.scenario.until, ..after.clone() });
+    if !is_made_again {
+        // Redo's other versions are steps on the way to its last one.
+        let way = model.edits.undo.iter().chain([before]).chain(between.iter().rev());
+        keep(model, last, steps::write(way, &[]), Reason::Discarded);
     }
 }
 

@@ -55,6 +55,14 @@ pub fn reach_inputs(model: &mut Model, is_fixed: bool) {
     }
 }
 
+/// Lengthens an endless run to a time at which it has been before.
+pub fn reach_time(model: &mut Model, time: Time) {
+    if model.is_endless() && model.run().is_some_and(|run| run.until() < time) {
+        model.runs.iter_mut().for_each(|run| lengthen(run, ahead_of(time).min(TIME_MAX)));
+        playback::update::take_in_progress(model);
+    }
+}
+
 /// Shows a banner with what never happens. A figure has none, because its reader did not cut it.
 fn name_late_inputs(model: &mut Model) {
     if model.notices.banner.is_none() && !model.options.embed {

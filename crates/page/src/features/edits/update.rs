@@ -1,6 +1,8 @@
 //! Edits of the scenario. Each makes a new scenario and runs it, keeping the playhead's time. Most
 //! then extend the run until it settles or is stuck, and resume playback unless it is held.
 
+use std::cell::OnceCell;
+
 use splitbrain_catalog as catalog;
 use splitbrain_catalog::lessons::LessonStep;
 use splitbrain_presentation::lanes::Clients;
@@ -15,6 +17,7 @@ use splitbrain_sim::time::Time;
 use splitbrain_sim::world::network::Latency;
 use splitbrain_steps::renamed;
 
+use crate::features::drafts::steps;
 use crate::features::edits::{earlier, refusal, run_length};
 use crate::features::faults::offer::keeping_first_offer;
 use crate::features::faults::timing::{SeekTarget, shown_after};
@@ -27,7 +30,7 @@ use crate::features::notices::update::refuse_edit;
 use crate::features::story::{answer, lesson, narrator};
 use crate::features::{open, playback};
 use crate::state::drafts::Reason;
-use crate::state::edits::{EditMsg, Version};
+use crate::state::edits::{EditMsg, UNDO_MAX, Version};
 use crate::state::model::{Dialog, Model, Place};
 use crate::state::msg::Cmd;
 use crate::state::notices::Problem;
@@ -36,8 +39,6 @@ use crate::state::playback::{Endless, PlaybackMsg, RunLength, ahead_of};
 use crate::state::selection::{Selection, Tool};
 use crate::state::story::Restart;
 use splitbrain_scenario::validate::TIME_MAX;
-
-const UNDO_MAX: usize = 200;
 
 pub fn update(model: &mut Model, msg: EditMsg) -> Vec<Cmd> {
     match msg {
@@ -321,11 +322,11 @@ fn restore_original(model: &mut Model) -> Vec<Cmd> {
     let original = model.run().and_then(|run| narrator::original(model, run.edited()));
     let Some((original, before)) = original.zip(present_version(model)) else { return Vec::new() };
 
-    let generation = model.generation;
+    let (generation, steps) = (model.generation, steps::of(&model.edits));
     let original = original.with_names(&before.document.scenario.names, &catalog::protocols());
     let cmds = commit(model, original);
     if model.generation != generation {
-        earlier::keep(model, &before, Reason::Discarded);
+        earlier::keep(model, &before, steps, Reason::Discarded);
         model.leave_draft();
     }
     cmds
@@ -361,19 +362,17 @@ fn commit_for_text(model: &mut Model, scenario: ValidScenario) -> Vec<Cmd> {
     if model.text.is_written() && model.layer() == Layer::Full {
         edited_run = edited_run.or(model.run().and_then(|run| run.whole.clone()));
     }
-    let (generation, draft) = (model.generation, model.drafts.open.clone());
+    let generation = model.generation;
     let cmds = commit(model, scenario);
-    if model.generation != generation && edited_run.is_some() {
-        (model.text.edited_run, model.drafts.open) = (edited_run, draft);
+    if model.generation != generation {
+        model.text.edited_run = edited_run;
     }
     cmds
 }
 
 /// Keeps the last edit out of the written text, which stays in its draft and in the undo history.
 pub fn leave_text(model: &mut Model) {
-    if model.text.edited_run.take().is_some() {
-        model.drafts.open = None;
-    }
+    model.text.edited_run = None;
 }
 
 /// Replaces the run with what its amended text gives, as part of the edit that was just made.
@@ -398,21 +397,22 @@ pub fn commit(model: &mut Model, scenario: ValidScenario) -> Vec<Cmd> {
     // A seek that restores the playhead after the previous edit may still be in progress.
     let time = model.playback.seek_target.unwrap_or(before.playhead.time);
     model.edits.aimed_at = aimed_at(model);
-    // The new run has no such text, so it must not replace the draft that does.
-    if model.text.is_written() {
-        model.drafts.open = None;
-    }
     let cmds = replace(model, scenario.clone(), time, length_after_edit(model));
     if model.notices.problem.is_some() {
         return cmds;
     }
     model.text.edited_run = None;
-    earlier::keep_lost(model, &before, &scenario, seen);
+    add_step(model, before, &scenario, seen);
+    cmds
+}
+
+/// Records that Undo returns from `after` to `before`, and keeps the runs that this leaves.
+pub fn add_step(model: &mut Model, before: Version, after: &Scenario, watched_until: Time) {
+    earlier::keep_lost(model, &before, after, watched_until);
     model.edits.undo.push(before);
     if model.edits.undo.len() > UNDO_MAX {
         model.edits.undo.remove(0);
     }
-    cmds
 }
 
 /// The kind of message that each fault of the first side hit when it first hit one.
@@ -463,7 +463,7 @@ fn replace(model: &mut Model, scenario: ValidScenario, time: Time, length: RunLe
 }
 
 /// Says why an edit is not possible; the run stays as it is.
-fn refuse(model: &mut Model, text: LocalizedText) -> Vec<Cmd> {
+pub fn refuse(model: &mut Model, text: LocalizedText) -> Vec<Cmd> {
     let title = problems::not_possible();
     model.notices.problem = Some(Problem::of_edit(title, text));
     Vec::new()
@@ -498,5 +498,6 @@ pub fn present_version(model: &Model) -> Option<Version> {
     let is_users =
         !model.edits.undo.is_empty() || model.edits.is_of_draft || model.text.is_written();
     let draft = if is_users { model.drafts.present().cloned() } else { None };
-    Some(Version { document: model.document()?, playhead: run.playhead, length, draft })
+    let document = model.document()?;
+    Some(Version { document, playhead: run.playhead, length, draft, line: OnceCell::new() })
 }

@@ -12,6 +12,7 @@ use splitbrain_scenario::validate::ValidScenario;
 use splitbrain_sim::time::Time;
 use splitbrain_steps::{Repetition, Source, absent, amend, print, repeat};
 
+use crate::features::drafts::replaced::replaces_most;
 use crate::features::editor::update::DEBOUNCE_MS;
 use crate::features::notices::problems;
 use crate::features::sharing::import_export::scenario_link;
@@ -38,10 +39,6 @@ pub fn update(model: &mut Model, msg: &TextMsg) -> Outcome {
         }
         TextMsg::StepPicked { line } => seek_step(model, *line),
         TextMsg::Written { text } => {
-            // The text may become any other run, so the draft of this one stays as it is.
-            if !model.text.is_written() {
-                model.drafts.open = None;
-            }
             model.text.typed = Some(text.clone());
             model.text.is_typing = true;
             model.copied = None;
@@ -84,16 +81,26 @@ fn run(model: &mut Model, text: String) -> Outcome {
     let reading = read(model, &text, None)?;
     // Undo is to return to the text that ran before.
     model.text.typed = None;
+    let (before, generation) = (edits::update::present_version(model), model.generation);
     if let Some(scenario) = reading.scenario().cloned() {
-        // Otherwise every pause in typing would keep a run, close Share and begin a draft.
+        // Otherwise every pause in typing would keep a run and close Share.
         model.playback.watched_until = Time::ZERO;
-        let kept = (model.dialog.take(), model.drafts.open.take());
+        let dialog = model.dialog.take();
         edits::update::commit(model, scenario.clone());
-        (model.dialog, model.drafts.open) = kept;
+        model.dialog = dialog;
         model.edits.aimed_at.clear();
         model.playback.length = RunLength::default();
         model.story.opened = Some(scenario);
         model.story.is_bare = false;
+    }
+
+    // A text that has been deleted key by key gives no new run, but Undo is to bring it back too.
+    if model.generation == generation
+        && let Some(before) = before
+        && before.document.text.current().is_some_and(|old| replaces_most(&old.text, &text))
+    {
+        let scenario = before.document.scenario.clone();
+        edits::update::add_step(model, before, &scenario, Time::ZERO);
     }
     adopt(model, text, reading);
     show_ending(model);
@@ -134,13 +141,15 @@ fn write_edit(model: &mut Model, before: &ValidScenario) -> Outcome {
 fn written_source(model: &Model, before: &ValidScenario) -> Option<(String, Option<String>)> {
     let last = model.text.last.as_deref();
     let read = last.and_then(Reading::of);
-    let text = match (&model.text.typed, read) {
-        (Some(typed), _) => typed.clone(),
-        (None, Some(_)) => last?.text.clone(),
-        (None, None) => text_of_link(&last?.link)?,
-    };
+    let text = model.text.typed.clone().or_else(|| source(last?))?;
     let running = || Some(Script::of(before)?.source()?.1.to_string());
     Some((text, read.and_then(|reading| reading.script.clone()).or_else(running)))
+}
+
+/// The words of a text; `None` if only its link has them, and that is damaged.
+fn source(text: &ScenarioText) -> Option<String> {
+    let is_unread = text.origin == Origin::Linked && text.reading.is_none();
+    if is_unread { text_of_link(&text.link) } else { Some(text.text.clone()) }
 }
 
 /// The experiment that repeats the written text; `None` if its link has lost it.
@@ -176,17 +185,18 @@ pub fn adopt(model: &mut Model, text: String, reading: Reading) {
     set(model, Origin::Typed, text, link.unwrap_or_default(), reading);
 }
 
-/// Finds the text of the open run, which stays as it is: that of its link, or else a printed one.
+/// Finds the text of the open run, which stays as it is: that of its link or its draft, or else a
+/// printed one.
 fn describe(model: &mut Model) -> Result<(), &'static File> {
     let Some(whole) = model.run().and_then(|run| run.whole.clone()) else {
         model.show_run(false);
         return Ok(());
     };
-    if let Some(link) = model.text.current().map(|linked| linked.link.clone()) {
-        if let Some(text) = text_of_link(&link) {
+    if let Some(unread) = model.text.current().cloned() {
+        if let Some(text) = source(&unread) {
             let mut reading = read(model, &text, None)?;
             reading.resolved.take_if(|resolved| !resolved.gives(&whole));
-            set(model, Origin::Linked, text, link, reading);
+            set(model, unread.origin, text, unread.link.clone(), reading);
             return Ok(());
         }
         model.notices.banner = Some(LocalizedText::new(words::DAMAGED.en, words::DAMAGED.zh));

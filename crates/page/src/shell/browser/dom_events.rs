@@ -199,7 +199,7 @@ fn visits(window: &Window, store: &Rc<Store>, browser: &Rc<Browser>) {
         on(window, kind, move |event: Event| {
             let is_leaving = kind != "click" || is_within(&event, "a");
             if is_leaving && let Some(editing) = EDITING.get() {
-                (editing.visits.write_entry)(&store);
+                (editing.visits.before_leaving)(&store);
             }
             // Only this tab holds a pasted history, so the browser is to ask before it is lost.
             let history = store.model().imported_history.clone();

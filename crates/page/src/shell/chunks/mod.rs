@@ -154,7 +154,7 @@ chunk! {
         visits: tables::VisitFunctions {
             update: visits::update,
             follow: visits::follow,
-            write_entry: visits::write_entry,
+            before_leaving: visits::before_leaving,
         },
         drafts: features::drafts::update::update,
         present: |model| {

@@ -108,7 +108,7 @@ pub struct Editing {
 pub struct VisitFunctions {
     pub update: fn(&Store, Msg) -> Vec<Cmd>,
     pub follow: fn(&Store) -> Option<Msg>,
-    pub write_entry: fn(&Store),
+    pub before_leaving: fn(&Store),
 }
 
 pub struct FullPage {

@@ -8,14 +8,19 @@ use std::rc::Rc;
 use splitbrain_presentation::player::Moment;
 use splitbrain_sim::time::Time;
 
+use crate::features::drafts::replaced::Texts;
+use crate::features::drafts::screen::Screen;
+use crate::features::drafts::storage::Work;
 use crate::features::drafts::visit::Visit;
-use crate::features::drafts::{earlier, storage, strings, update::work_of};
+use crate::features::drafts::{earlier, steps, storage, strings, update::work_of};
 use crate::shell::store::imports::{self, Imports, Reopen};
-use crate::state::drafts::{DraftMsg, LeftRun, Reason};
+use crate::state::drafts::{DraftMsg, Item, LeftRun, Reason};
+use crate::state::edits::EditMsg;
 use crate::state::imported_file::ImportedFile;
 use crate::state::imported_trace::ImportedTrace;
 use crate::state::model::{Model, Place, Run};
 use crate::state::msg::{Cmd, Msg};
+use crate::state::text_scenario::TextMsg;
 use crate::ui::context::Link;
 use crate::ui::platform::{Platform, PlatformHandle};
 
@@ -41,6 +46,8 @@ pub struct Visits {
     left: Vec<(u64, Visit)>,
     /// The version of the work that was last saved.
     saved: Option<WorkVersion>,
+    /// The last draft that was saved only for its steps, and its document.
+    automatic: Option<(u32, Rc<Item>)>,
     /// The document for which the page has said that it can't be saved.
     warned_of: Option<u32>,
     pub(super) imports: Imports,
@@ -87,15 +94,51 @@ pub(super) fn own_entry_id(platform: &dyn Platform) -> u64 {
     })
 }
 
+/// Saves all that a reload needs, because the user may be about to leave the present entry.
+pub fn before_leaving(store: &impl Host) {
+    // A command may click a link, and has the model borrowed meanwhile.
+    if store.model().try_borrow_mut().is_ok() {
+        save(store);
+        copy_if_overwritten(store);
+        save_screen(store);
+    }
+    write_entry(store);
+}
+
+/// Gives the open run a draft of its own if another tab or entry has gone on with its draft.
+fn copy_if_overwritten(store: &impl Host) {
+    let (Some(platform), Some(open)) =
+        (store.platform(), store.model().borrow().drafts.open.clone())
+    else {
+        return;
+    };
+    let is_deleted = platform.storage().get(&open.key).is_none();
+    if !is_deleted && storage::stored(&*platform, &open).is_none() {
+        write_draft(store, Author::Page);
+    }
+}
+
+fn save_screen(store: &impl Host) {
+    let model = store.model().borrow();
+    if model.place == Place::Run
+        && model.drafts.unsaved.is_none()
+        && let (Some(platform), Some(open), Some(run)) =
+            (store.platform(), &model.drafts.open, model.run())
+    {
+        storage::save_screen(&*platform, open, Some(Screen::of(&model)), run.playhead);
+    }
+}
+
 /// Writes the playhead and the drafts' keys into the present entry.
-pub fn write_entry(store: &impl Host) {
+fn write_entry(store: &impl Host) {
     let model = store.model().borrow();
     let present = store.visits().borrow().present;
     let (Some(id), Some(platform), Some(run)) = (present, store.platform(), model.run()) else {
         return;
     };
     let Moment { time, applied } = run.playhead;
-    let draft_key = model.drafts.open.as_ref().map_or("", |item| &item.key);
+    // After a failed save, the address is more recent than the draft.
+    let draft_key = model.drafts.present().map_or("", |item| &item.key);
     let mut state = format!("{id} {} {applied} {draft_key}", time.us());
     for draft in &model.edits.earlier {
         state.push(' ');
@@ -108,9 +151,10 @@ pub fn write_entry(store: &impl Host) {
 pub fn update(store: &impl Host, msg: Msg) -> Vec<Cmd> {
     // The browser is at another entry already, which must not get this visit's draft.
     if let Msg::LinkArrived { payload } = &msg {
-        let before = Visit::of(&store.model().borrow());
-        leave(store, before);
+        let id = store.visits().borrow_mut().present.take();
         save(store);
+        save_screen(store);
+        leave(store, id, Visit::of(&store.model().borrow()));
         let resumed = resume(store).or_else(|| imports::resume(store, payload));
         return resumed.unwrap_or_else(|| store.update(msg));
     }
@@ -118,6 +162,7 @@ pub fn update(store: &impl Host, msg: Msg) -> Vec<Cmd> {
     // The last edit is not saved yet if its run is still being narrated.
     save(store);
     if msg.is_navigation() {
+        save_screen(store);
         write_entry(store);
     }
     if matches!(msg, Msg::Draft(DraftMsg::KeepAsked)) {
@@ -125,11 +170,34 @@ pub fn update(store: &impl Host, msg: Msg) -> Vec<Cmd> {
     }
 
     let before = Visit::of(&store.model().borrow());
-    let cmds = store.update(msg);
+    let cmds = update_keeping_texts(store, msg);
     if cmds.iter().any(|cmd| matches!(cmd, Cmd::AddEntry | Cmd::ShowPayload { push: true, .. })) {
-        leave(store, before);
+        let id = store.visits().borrow_mut().present.take();
+        leave(store, id, before);
     }
     keep_left_runs(store);
+    cmds
+}
+
+/// Applies a message. If it replaces most of a text, the draft stays as it is and a new one begins.
+fn update_keeping_texts(store: &impl Host, msg: Msg) -> Vec<Cmd> {
+    // These keep the other text among their steps, bring a draft of their own, or only run a text.
+    if matches!(
+        msg,
+        Msg::Edit(EditMsg::Undone | EditMsg::Redone) | Msg::Draft(_) | Msg::Text(TextMsg::Due)
+    ) {
+        return store.update(msg);
+    }
+
+    let (before, old_changes) = {
+        let model = store.model().borrow();
+        (Texts::of(&model), model.changes())
+    };
+    let cmds = store.update(msg);
+    let mut model = store.model().borrow_mut();
+    if model.changes() != old_changes && before.are_replaced_by(&Texts::of(&model)) {
+        model.drafts.open = None;
+    }
     cmds
 }
 
@@ -138,7 +206,7 @@ fn copy_open_run(store: &impl Host) {
     let link = store.link().and_then(Result::ok);
     let mut model = store.model().borrow_mut();
     if let Some(work) = work_of(&model, link.as_deref()) {
-        let (draft, playhead) = (Rc::new(work.unsaved()), work.playhead());
+        let (draft, playhead) = (work.unsaved(&steps::of(&model.edits)), work.playhead());
         model.drafts.left.push(LeftRun { draft, playhead, reason: Reason::Asked });
     }
 }
@@ -152,9 +220,9 @@ fn keep_left_runs(store: &impl Host) {
     write_entry(store);
 }
 
-fn leave(store: &impl Host, visit: Option<Visit>) {
+fn leave(store: &impl Host, id: Option<u64>, visit: Option<Visit>) {
     let visits = &mut *store.visits().borrow_mut();
-    visits.left.extend(visits.present.take().zip(visit));
+    visits.left.extend(id.zip(visit));
     if visits.left.len() > LEFT_MAX {
         visits.left.remove(0);
     }
@@ -199,48 +267,79 @@ fn begin(store: &impl Host) -> Option<Msg> {
     Some(DraftMsg::Returned { draft, playhead, earlier }.into())
 }
 
-/// Writes the draft if the user has changed anything, or says that it can't be written.
+/// Who has made the open run what it is.
+#[derive(Clone, Copy, PartialEq)]
+enum Author {
+    User,
+    /// Its draft counts among the runs that are kept automatically.
+    Page,
+}
+
+/// Writes the draft if the user has changed anything, or if Undo leads anywhere.
 fn save(store: &impl Host) {
-    let (model, Some(platform)) = (store.model().borrow(), store.platform()) else { return };
+    let model = store.model().borrow();
     let version = WorkVersion {
-        changes: (model.generation, model.editor.changes),
+        changes: model.changes(),
         until: if model.finished() { model.run().map(Run::until) } else { None },
         note: model.story.unfinished_note().map(|note| note.text.clone()).unwrap_or_default(),
     };
-    let is_untouched = model.drafts.untouched == Some(version.changes) && version.note.is_empty();
-    let is_saved = store.visits().borrow().saved.as_ref() == Some(&version);
-    if model.place != Place::Run || is_untouched || is_saved {
+    if model.place != Place::Run || store.visits().borrow().saved.as_ref() == Some(&version) {
         return;
     }
+
+    let present = model.drafts.present();
+    let saved_note = || present.and_then(|item| Work::read(item)).unwrap_or_default().note;
+    let is_untouched =
+        model.drafts.untouched == Some(version.changes) && version.note == saved_note();
+    // Such as a lesson's step, or the original run after it has been restored.
+    let has_unsaved_steps = present.is_none() && !model.edits.undo.is_empty();
     store.visits().borrow_mut().saved = Some(version);
-    let link = store.link().and_then(Result::ok);
-    let Some(work) = work_of(&model, link.as_deref()) else { return };
-    let known = model.drafts.open.clone();
     drop(model);
 
+    if !is_untouched {
+        store.model().borrow_mut().drafts.untouched = None;
+        write_draft(store, Author::User);
+    } else if has_unsaved_steps {
+        write_draft(store, Author::Page);
+    }
+}
+
+/// Writes the open run and its steps to its draft, or says that they can't be written.
+fn write_draft(store: &impl Host, author: Author) {
+    let Some(platform) = store.platform() else { return };
+    let link = store.link().and_then(Result::ok);
     let mut model = store.model().borrow_mut();
+    let Some(mut work) = work_of(&model, link.as_deref()) else { return };
+    work.is_automatic = author == Author::Page;
+
     // Trying a fault in somebody's figure is no work to store.
-    if model.options.embed && !work.is_written {
-        model.drafts.unsaved = Some(Rc::new(work.unsaved()));
+    if model.options.embed && (work.is_automatic || !work.is_written) {
+        model.drafts.unsaved = Some(Rc::new(work.unsaved("")));
         return;
     }
-    model.drafts.untouched = None;
-    let item = match storage::save(&*platform, known.as_deref(), work) {
-        Ok(item) => item,
-        Err(unsaved) => {
-            model.drafts.unsaved = Some(Rc::new(unsaved));
-            let document = model.editor.document;
-            if store.visits().borrow_mut().warned_of.replace(document) != Some(document) {
-                model.notices.banner = Some(strings::not_saved());
-            }
-            return;
-        }
-    };
 
-    model.drafts.unsaved = None;
-    let is_new = known.is_none_or(|known| known.key != item.key);
-    model.drafts.open = Some(Rc::new(item));
-    drop(model);
+    // The steps of one lesson share a draft.
+    let (mut visits, document) = (store.visits().borrow_mut(), model.editor.document);
+    let automatic = visits.automatic.take().filter(|(of, _)| *of == document && work.is_automatic);
+    let known = model.drafts.open.clone().or(automatic.map(|(_, item)| item));
+    let old_key = model.drafts.present().map(|item| item.key.clone());
+    let saved = storage::save(&*platform, known.as_deref(), work, &steps::of(&model.edits));
+
+    let is_saved = saved.is_ok();
+    let item = Rc::new(Item { steps: String::new(), ..saved.unwrap_or_else(|unsaved| unsaved) });
+    let is_new = old_key.as_ref() != Some(&item.key);
+    if is_saved {
+        visits.automatic = (author == Author::Page).then(|| (document, item.clone()));
+        model.drafts.unsaved = None;
+        model.drafts.open = Some(item);
+    } else {
+        model.drafts.unsaved = Some(item);
+        if visits.warned_of.replace(document) != Some(document) {
+            model.notices.banner = Some(strings::not_saved());
+        }
+    }
+
+    drop((model, visits));
     if is_new {
         write_entry(store);
     }

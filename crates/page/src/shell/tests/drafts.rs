@@ -93,12 +93,13 @@ fn two_tabs_that_change_one_draft_keep_both_versions() {
     let [first, second] = [0, 1].map(|_| Page::open_in(&profile, "own"));
     write(&first, VALID);
     open_draft(&second, 0);
-    for (page, text) in [(&second, "b"), (&first, "a"), (&second, "bb"), (&first, "aa")] {
-        write(page, text);
+    let with = |title: &str| format!("// {title}\n{VALID}");
+    for (page, title) in [(&second, "b"), (&first, "a"), (&second, "bb"), (&first, "aa")] {
+        write(page, &with(title));
     }
     let titles: Vec<String> = drafts(&first).into_iter().map(|(_, work)| work.title).collect();
     assert_eq!(titles, ["aa", "bb"]);
-    assert_eq!([first, second].map(|page| script(&page.reload())), ["aa", "bb"]);
+    assert_eq!([first, second].map(|page| script(&page.reload())), ["aa", "bb"].map(with));
 }
 
 #[test]

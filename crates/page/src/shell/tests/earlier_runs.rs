@@ -118,7 +118,10 @@ fn restoring_the_original_leaves_the_users_run_in_its_draft() {
     assert_eq!((faults(&page).len(), page.document().count(".kept-notice")), (0, 1));
 
     let later = Page::open_in(&profile, "gallery");
-    let [(draft, _)] = &storage::all(&*later.platform)[..] else { panic!("not one draft") };
+    let [(_, original), (draft, _)] = &storage::all(&*later.platform)[..] else {
+        panic!("not two drafts")
+    };
+    assert!(original.is_automatic, "it is kept only for its steps");
     later.send(DraftMsg::Opened(draft.clone()));
     assert_eq!(faults(&later).len(), 1);
     assert!(later.run().playhead.time >= Time::from_ms(10));

@@ -77,13 +77,13 @@ impl Page {
     }
 
     pub fn reload(self) -> Page {
-        visits::write_entry(&*self.store.0);
+        visits::before_leaving(&*self.store.0);
         Page::load(self.platform)
     }
 
     /// Clicks a link.
     pub fn follow(&self, payload: &str) {
-        visits::write_entry(&*self.store.0);
+        visits::before_leaving(&*self.store.0);
         self.platform.show(payload.into(), true);
         self.go(0);
     }
@@ -92,6 +92,10 @@ impl Page {
     pub fn go(&self, entries: isize) {
         self.platform.at.update(|at| at.wrapping_add_signed(entries));
         self.send(Msg::LinkArrived { payload: self.platform.entry().0 });
+    }
+
+    pub fn can_go_back(&self) -> bool {
+        self.platform.at.get() > 0
     }
 
     /// Lets the editor's debounce end.
@@ -258,7 +262,16 @@ fn Root(props: &html::ChildrenProps) -> Html {
 pub struct Profile {
     pub items: RefCell<BTreeMap<String, String>>,
     pub is_full: Cell<bool>,
+    /// The most bytes of all values, if there is a limit.
+    pub quota: Cell<Option<usize>>,
     ids: Cell<u64>,
+}
+
+impl Profile {
+    /// Another browser with the same storage.
+    pub fn copy(&self) -> Rc<Profile> {
+        Rc::new(Profile { items: self.items.clone(), ids: self.ids.clone(), ..Profile::default() })
+    }
 }
 
 impl Storage for Profile {
@@ -269,10 +282,14 @@ impl Storage for Profile {
         self.items.borrow().get(key).cloned()
     }
     fn set(&self, key: &str, value: &str) -> bool {
-        if !self.is_full.get() {
-            self.items.borrow_mut().insert(key.into(), value.into());
+        let mut items = self.items.borrow_mut();
+        let others = || items.iter().filter(|it| it.0 != key).map(|it| it.1.len()).sum::<usize>();
+        let is_over = self.quota.get().is_some_and(|quota| others() + value.len() > quota);
+        if self.is_full.get() || is_over {
+            return false;
         }
-        !self.is_full.get()
+        items.insert(key.into(), value.into());
+        true
     }
     fn remove(&self, key: &str) {
         self.items.borrow_mut().remove(key);
