@@ -39,6 +39,56 @@ export default [
     },
   })),
   {
+    name: "fault list: a row and the focus stay with their fault, a double click deletes one, and Escape cancels",
+    async run(tab) {
+      await open(tab, "paxos?until=300&q=5-0-blue&f=10c2.20c3.30c4.40c1", "?t=5");
+      await tab.click(button("Faults (4)"));
+      const time = (row) => tab.page.locator(`${LIST} .fault input`).nth(row);
+      const hasTimes = (text) =>
+        tab.until(text, (text) => [...document.querySelectorAll(".of-faults .fault input")].map((it) => it.value).join() === text, text);
+
+      await time(0).fill("50");
+      await tab.click(`${LIST} >> ${button("~Delete: crash A2")}`);
+      await hasFaults(tab, /f=30c4\.40c1\.50c2&/);
+
+      await time(1).fill("60");
+      await tab.press("Enter");
+      await hasTimes("40,50,60");
+      await tab.until("the focus in the moved row", () => document.activeElement.value === "60");
+
+      await time(2).fill("7");
+      await tab.press("Escape");
+      await hasTimes("40,50,60");
+      await time(2).fill("99999999999");
+      await tab.press("Enter");
+      await tab.find(".problem");
+      await hasTimes("40,50,60");
+      await tab.press("Escape");
+
+      await tab.page.locator(`${LIST} .fault > button`).first().dblclick();
+      await hasFaults(tab, /f=50c2\.60c4&/);
+    },
+  },
+  {
+    name: "fault list: a crash before sending comes back after another verb or another node",
+    async run(tab) {
+      await open(tab, "commit.transfer");
+      await pauseAt(tab, 40);
+      await act(tab, "C1", "Crash");
+      await tab.click(button("Faults (1)"));
+      const choose = async (name, label) => {
+        const { undo } = await state(tab);
+        await tab.page.selectOption(`${LIST} .fault select[aria-label='${name}']`, { label });
+        return (await reach(tab, label, (now, undo) => now.undo > undo && now.drawn && now.finished, undo)).hash;
+      };
+      const hash = await choose("Fault type", "crash before it sends");
+      await choose("Fault type", "pause");
+      assert.equal(await choose("Fault type", "crash before it sends"), hash);
+      await choose("Node", "R1");
+      assert.equal(await choose("Node", "C1"), hash);
+    },
+  },
+  {
     name: "fault list: a click on a fault's words, its mark on the slider or its crack opens it",
     async run(tab) {
       // By then no message covers the crack.
@@ -55,6 +105,20 @@ export default [
         await tab.click(`${LIST} >> ${button("Close")}`);
         await pauseAt(tab, 290);
       }
+    },
+  },
+  {
+    name: "drafts: a sandbox stays one after a reload, and Redo goes on",
+    tab: { shared: false },
+    async run(tab) {
+      await open(tab, "raft.sandbox");
+      await pauseAt(tab, 400);
+      await act(tab, "S1", "Crash");
+      await tab.click(button("~Undo"));
+      await tab.page.reload();
+      await tab.click(button("~Redo"));
+      await reach(tab, "the crash", (now) => now.faults === 1 && now.undo === 1);
+      assert.equal(await tab.text("h1"), "Sandbox");
     },
   },
   {

@@ -3,6 +3,7 @@
 use splitbrain_scenario::scenario::TimedRequest;
 use splitbrain_sim::fault::{Fault, TimedFault};
 use splitbrain_sim::protocol::NodeId;
+use splitbrain_sim::time::Time;
 
 /// Edits of the faults and requests. A fault without a time happens at the playhead.
 #[derive(Clone, Debug, PartialEq)]
@@ -32,6 +33,12 @@ pub enum FaultMsg {
     FaultChanged {
         index: usize,
         fault: TimedFault,
+    },
+    /// The fault becomes a crash of `node` before the first messages that it sends from `at` on.
+    UnsentCrashSet {
+        index: usize,
+        node: NodeId,
+        at: Time,
     },
     FaultRemoved {
         index: usize,

@@ -1,10 +1,12 @@
 //! A fault as a sentence: "At 48 ms: crash C1", whose time, verb, nodes and amounts can be
 //! changed.
 
+use std::rc::Rc;
+
 use splitbrain_base::lang::StaticText;
 use splitbrain_presentation::player::ClusterInfo;
-use splitbrain_scenario::fault_table::FaultParts;
 use splitbrain_scenario::fault_table::field::{Field, Value};
+use splitbrain_scenario::fault_table::{FaultKind, FaultParts};
 use splitbrain_sim::fault::TimedFault;
 use splitbrain_sim::protocol::NodeId;
 use splitbrain_sim::time::Time;
@@ -19,6 +21,8 @@ use crate::ui::strings::{self, faults};
 
 /// The largest cluster whose nodes each get a button in the side of a partition or a twin.
 const SIDE_BUTTONS_MAX: usize = 16;
+/// The value of the verb "crash before it sends", which is no kind of fault.
+const UNSENT: &str = "crash-unsent";
 
 pub struct FaultSentence<'a> {
     pub ui: &'a UiContext,
@@ -26,14 +30,21 @@ pub struct FaultSentence<'a> {
     pub timed: &'a TimedFault,
     /// The text of the message that the fault acts on, where it is known.
     pub label: Option<&'a str>,
-    /// Called with the fault as it was changed.
-    pub on_change: Callback<TimedFault>,
+    /// Whether it is a crash before sending.
+    pub is_unsent: bool,
+    /// The id of the time's field.
+    pub time_id: String,
+    /// Called with the fault as it was changed, and whether that is to be a crash before sending.
+    pub on_change: Callback<(TimedFault, bool)>,
+    /// When it changes, the choices show the fault's own values again.
+    pub choices_key: u32,
 }
 
 impl FaultSentence<'_> {
     pub fn draw(&self) -> Html {
         let on_time = self.on_entry(|draft, text| draft.at = text);
-        with_time(self.ui, self.timed.at, on_time, self.what())
+        let what = html! { <span key={self.choices_key}>{ self.what() }</span> };
+        with_time(self.ui, (&self.time_id, self.timed.at), on_time, what)
     }
 
     /// Draws the sentence without its time.
@@ -59,13 +70,24 @@ impl FaultSentence<'_> {
     /// Draws the choice of what happens to the fault's target.
     fn verb(&self, draft: &Draft, verbs: &'static [Verb]) -> Html {
         let ui = self.ui;
-        let options = verbs.iter().map(|it| (it.kind.spec().key.into(), ui.t(it.name).into()));
-        let on_entry = self.on_entry(move |draft, key| {
-            if let Some(verb) = verbs.iter().find(|it| it.kind.spec().key == key) {
-                draft.kind = verb.kind;
+        let mut options = Vec::new();
+        for verb in verbs {
+            options.push((verb.kind.spec().key.into(), ui.t(verb.name).into()));
+            if verb.kind == FaultKind::Crash {
+                options.push((UNSENT.into(), ui.t(words::CRASH_BEFORE_SENDING).into()));
             }
-        });
-        select(ui, ui.t(words::FAULT_KIND), options, draft.kind.spec().key, on_entry)
+        }
+
+        let (known, on_change) = (draft.clone(), self.on_change.clone());
+        let on_entry = move |key: String| {
+            let verb = verbs.iter().find(|it| it.kind.spec().key == key);
+            let kind = verb.map_or(FaultKind::Crash, |verb| verb.kind);
+            if let Some(fault) = (Draft { kind, ..known.clone() }).finish() {
+                on_change.emit((fault, key == UNSENT));
+            }
+        };
+        let chosen = if self.is_unsent { UNSENT } else { draft.kind.spec().key };
+        select(ui, ui.t(words::FAULT_KIND), options.into_iter(), chosen, on_entry)
     }
 
     /// Draws a button for each node, which is pressed if the node is on the fault's side.
@@ -90,12 +112,12 @@ impl FaultSentence<'_> {
     /// ignored.
     fn on_entry(&self, set: impl Fn(&mut Draft, String) + 'static) -> impl Fn(String) + 'static {
         let draft = Draft::of(self.timed);
-        let on_change = self.on_change.clone();
+        let (on_change, is_unsent) = (self.on_change.clone(), self.is_unsent);
         move |text| {
             let mut changed = draft.clone();
             set(&mut changed, text);
             if let Some(fault) = changed.finish() {
-                on_change.emit(fault);
+                on_change.emit((fault, is_unsent));
             }
         }
     }
@@ -142,15 +164,18 @@ impl FaultSentence<'_> {
     }
 }
 
-/// Puts the field of a fault's or a request's time before its sentence.
+/// Puts the field of a fault's or a request's time before its sentence. It gets this id.
 pub fn with_time(
     ui: &UiContext,
-    at: Time,
+    (id, at): (&str, Time),
     on_entry: impl Fn(String) + 'static,
     what: Html,
 ) -> Html {
     let names = (ui.t(words::TIME_MS), ui.t(words::BAD_TIME));
-    let time = input(ui, names, Takes::Milliseconds, at.to_string(), on_entry);
+    let mut time = input(ui, names, Takes::Milliseconds, at.to_string(), on_entry);
+    if let Html::VTag(tag) = &mut time {
+        Rc::make_mut(tag).add_attribute("id", id.to_string());
+    }
     sentence(
         ui.t(words::FAULT_SENTENCE),
         |key| if key == "at" { time.clone() } else { what.clone() },

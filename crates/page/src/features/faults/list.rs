@@ -1,6 +1,7 @@
 //! The list in which a run's faults and requests are changed, moved and deleted, each as a sentence
 //! with fields. Its button opens all of them, and a click on a fault opens that one.
 
+use std::cell::RefCell;
 use std::rc::Rc;
 
 use splitbrain_base::lang::Lang;
@@ -8,7 +9,7 @@ use splitbrain_draw::memo::memo_with_hooks;
 use splitbrain_presentation::player::ClusterInfo;
 use splitbrain_presentation::script::requests::FormsByNode;
 use splitbrain_scenario::scenario::TimedRequest;
-use splitbrain_sim::fault::TimedFault;
+use splitbrain_sim::fault::{Fault, TimedFault};
 use splitbrain_sim::request_text::RequestText;
 use splitbrain_sim::time::Time;
 use yew::functional::Hook;
@@ -16,6 +17,7 @@ use yew::prelude::*;
 
 use crate::features::faults::fault_sentence::{FaultSentence, with_time};
 use crate::features::faults::numbering::script_cluster;
+use crate::features::faults::order::Order;
 use crate::features::faults::request_sentence::{Draft, RequestSentence};
 use crate::features::faults::{strings as words, unsent};
 use crate::state::faults::FaultMsg;
@@ -31,6 +33,8 @@ use crate::ui::strings::{self, faults, sentences};
 const PAGE: usize = 100;
 /// The id of the button that opens the list.
 const BUTTON: &str = "fault-list";
+/// The id of the list.
+const LIST: &str = "faults-and-requests";
 
 #[derive(PartialEq)]
 struct Props {
@@ -59,6 +63,48 @@ struct Row {
     label: Option<String>,
     /// What the sentence does not say of its effect.
     remark: Option<String>,
+    /// Whether it is a crash before sending.
+    is_unsent: bool,
+}
+
+/// What the open list remembers between its drawings.
+#[derive(Default)]
+struct Editing {
+    faults: Order<TimedFault>,
+    requests: Order<TimedRequest>,
+    /// Whether a field has text that has not been entered.
+    is_typing: bool,
+    /// The id of the time's field in the row that has the focus, if Enter was its last key.
+    entered: Option<String>,
+    /// The id of the field that is to get the focus back, which a row loses when it moves.
+    to_focus: Option<String>,
+    /// The row of a crash before sending whose node is being changed, and its time before that.
+    /// Each node sends at another time, so the way back needs it.
+    unsent_from: Option<(u32, Time)>,
+}
+
+type Shared = Rc<RefCell<Editing>>;
+
+impl Editing {
+    /// Follows the changes of the scenario. Only Enter sorts the rows, because a click or Tab is on
+    /// its way to one of them.
+    fn follow(&mut self, props: &Props) {
+        // Drawing a field resets its text.
+        self.is_typing = false;
+
+        let faults = Vec::from_iter(props.faults.iter().map(|row| &row.timed));
+        let requests = Vec::from_iter(&props.requests);
+        let has_fault_changed = self.faults.follow(&faults, |a, b| a.fault == b.fault);
+        let has_request_changed =
+            self.requests.follow(&requests, |a, b| (a.node, a.word) == (b.node, b.word));
+
+        if (has_fault_changed || has_request_changed)
+            && let Some(field) = self.entered.take()
+        {
+            let has_moved = self.faults.sort() | self.requests.sort();
+            self.to_focus = has_moved.then_some(field);
+        }
+    }
 }
 
 /// Draws the toolbar's button, "Faults (3)".
@@ -127,13 +173,10 @@ fn rows(context: &RenderContext) -> Vec<Row> {
         if unsent.iter().any(|(drop, _)| *drop == index) {
             continue;
         }
-        let remark = if unsent.iter().any(|(_, crash)| *crash == index) {
-            Some(ui.t(words::BEFORE_SENDING).into())
-        } else {
-            derived.fault_effects.get(index).and_then(|effect| remark(effect, ui.lang))
-        };
+        let is_unsent = unsent.iter().any(|(_, crash)| *crash == index);
+        let remark = derived.fault_effects.get(index).and_then(|effect| remark(effect, ui.lang));
         let label = derived.fault_labels.get(index).cloned().flatten();
-        rows.push(Row { index, timed: timed.clone(), label, remark });
+        rows.push(Row { index, timed: timed.clone(), label, remark, is_unsent });
     }
     rows
 }
@@ -154,10 +197,22 @@ fn use_list(props: &Props) -> Html {
     let (floating, platform) = (frame.clone(), ui.platform.clone());
     use_effect_with((props.at, props.is_whole), move |(at, _)| platform.float(&floating, *at));
 
+    let editing = use_mut_ref(Editing::default);
+    editing.borrow_mut().follow(props);
+    let (drawn, platform) = (editing.clone(), ui.platform.clone());
+    use_effect(move || {
+        let field = drawn.borrow_mut().to_focus.take();
+        field.iter().for_each(|id| platform.focus(id));
+    });
+    let redraw = use_force_update();
+
     let shown = use_state(|| PAGE);
     let asked = Vec::from_iter(props.requests.iter().map(|request| request.word));
-    let faults = props.faults.iter().take(*shown).map(|row| fault_row(props, row));
-    let requests = (0..props.requests.len().min(*shown)).map(|it| request_row(props, it, &asked));
+    let known = editing.borrow();
+    let faults = known.faults.rows().iter().take(*shown);
+    let faults = faults.map(|it| fault_row(props, &editing, it.key, &props.faults[it.index]));
+    let requests = known.requests.rows().iter().take(*shown);
+    let requests = requests.map(|it| request_row(props, &editing, (it.key, it.index), &asked));
     let left =
         props.faults.len().saturating_sub(*shown) + props.requests.len().saturating_sub(*shown);
     let show_more = {
@@ -165,26 +220,30 @@ fn use_list(props: &Props) -> Html {
         move |_| shown.set(*shown + PAGE)
     };
 
+    let rows = html! {
+        <>
+            if props.is_whole {
+                <b class="title">{ ui.t(strings::FAULTS) }</b>
+            }
+            if props.faults.is_empty() {
+                <p class="hint">{ ui.t(words::NO_FAULTS) }</p>
+            } else {
+                <ol class="faults">{ for faults }</ol>
+            }
+            if !props.requests.is_empty() {
+                <b class="title">{ ui.t(words::REQUESTS) }</b>
+                <ol class="faults">{ for requests }</ol>
+            }
+        </>
+    };
+
     let whole = SelectionMsg::FaultsAsked { menu: FaultMenu { during: None, at: props.at } };
     html! {
         <div
-            ref={frame} class="menu of-faults" role="dialog" tabindex="-1"
+            ref={frame} id={LIST} class="menu of-faults" role="dialog" tabindex="-1"
             aria-label={ui.t(words::FAULTS_AND_REQUESTS)}
         >
-            <div class="rows">
-                if props.is_whole {
-                    <b class="title">{ ui.t(strings::FAULTS) }</b>
-                }
-                if props.faults.is_empty() {
-                    <p class="hint">{ ui.t(words::NO_FAULTS) }</p>
-                } else {
-                    <ol class="faults">{ for faults }</ol>
-                }
-                if !props.requests.is_empty() {
-                    <b class="title">{ ui.t(words::REQUESTS) }</b>
-                    <ol class="faults">{ for requests }</ol>
-                }
-            </div>
+            { cancelling(ui, &editing, &redraw, rows) }
             <div class="buttons">
                 if left > 0 {
                     <button type="button" class="quiet small" onclick={show_more}>
@@ -204,15 +263,78 @@ fn use_list(props: &Props) -> Html {
     }
 }
 
-fn fault_row(props: &Props, row: &Row) -> Html {
+/// Draws the box of the rows. A field in it shows the scenario's value again after Escape, after a
+/// change that was not taken, and when it loses the focus.
+fn cancelling(ui: &UiContext, editing: &Shared, redraw: &UseForceUpdateHandle, rows: Html) -> Html {
+    let oninput = {
+        let editing = editing.clone();
+        move |_| editing.borrow_mut().is_typing = true
+    };
+    let onkeydown = {
+        let (editing, redraw) = (editing.clone(), redraw.clone());
+        move |event: KeyboardEvent| {
+            if editing.borrow().is_typing && event.key() == "Escape" {
+                // The list stays open.
+                event.prevent_default();
+                redraw.force_update();
+            }
+        }
+    };
+    let onfocusout = {
+        let (editing, redraw) = (editing.clone(), redraw.clone());
+        move |_| {
+            editing.borrow_mut().entered = None;
+            redraw.force_update();
+        }
+    };
+    // Text of the wrong form stays while the browser says what is wrong with it.
+    let redraw = redraw.clone();
+    let onchange = ui.on_entry(move |_| redraw.force_update());
+    html! { <div class="rows" {oninput} {onkeydown} {onfocusout} {onchange}>{ rows }</div> }
+}
+
+/// The key handler of the row whose time has the field `time_id`.
+fn on_key(editing: &Shared, time_id: &str) -> Callback<KeyboardEvent> {
+    let (editing, time_id) = (editing.clone(), time_id.to_string());
+    Callback::from(move |event: KeyboardEvent| {
+        editing.borrow_mut().entered = (event.key() == "Enter").then(|| time_id.clone());
+    })
+}
+
+fn fault_row(props: &Props, editing: &Shared, key: u32, row: &Row) -> Html {
     let Props { ui, cluster, .. } = props;
     let (index, timed, label) = (row.index, &row.timed, row.label.as_deref());
-    let on_change = ui.send.reform(move |fault| FaultMsg::FaultChanged { index, fault }.into());
+    let on_change = {
+        let (editing, old_time, was_unsent) = (editing.clone(), timed.at, row.is_unsent);
+        ui.send.reform(move |(fault, is_unsent): (TimedFault, bool)| {
+            let unsent_from = &mut editing.borrow_mut().unsent_from;
+            let from = unsent_from.take().filter(|(of, _)| *of == key);
+            let (Fault::Crash { node }, true) = (&fault.fault, is_unsent) else {
+                return FaultMsg::FaultChanged { index, fault }.into();
+            };
+            let mut at = fault.at;
+            if was_unsent && at == old_time {
+                at = from.map_or(at, |(_, time)| time);
+                *unsent_from = Some((key, at));
+            }
+            FaultMsg::UnsentCrashSet { index, node: *node, at }.into()
+        })
+    };
+
+    let time_id = format!("fault-time-{key}");
+    let onkeydown = on_key(editing, &time_id);
     let words = faults::describe(cluster, &timed.fault, label, ui.lang);
-    let sentence = FaultSentence { ui, cluster, timed, label, on_change };
+    let (is_unsent, choices_key) = (row.is_unsent, props.is_refused.into());
+    let sentence =
+        FaultSentence { ui, cluster, timed, label, is_unsent, time_id, on_change, choices_key };
     html! {
-        <li key={index} class="fault">
-            <span class="what">{ sentence.draw() }{ still_to_come(props, timed.at) }</span>
+        <li {key} class="fault" {onkeydown}>
+            <span class="what">
+                { sentence.draw() }
+                if row.remark.is_none() {
+                    { still_to_come(props, timed.at) }
+                }
+            </span>
             { delete_button(ui, &words, FaultMsg::FaultRemoved { index }.into()) }
             if let Some(remark) = &row.remark {
                 <small class="missed">{ remark }</small>
@@ -221,7 +343,12 @@ fn fault_row(props: &Props, row: &Row) -> Html {
     }
 }
 
-fn request_row(props: &Props, index: usize, asked: &[RequestText]) -> Html {
+fn request_row(
+    props: &Props,
+    editing: &Shared,
+    (key, index): (u32, usize),
+    asked: &[RequestText],
+) -> Html {
     let Props { ui, cluster, forms, .. } = props;
     let TimedRequest { at, node, word } = props.requests[index];
     let change = ui.send.reform(move |request| FaultMsg::RequestChanged { index, request }.into());
@@ -242,10 +369,12 @@ fn request_row(props: &Props, index: usize, asked: &[RequestText]) -> Html {
     let draft = &Draft::of(forms.of(cluster, node), node, word);
     let sentence = RequestSentence { ui, cluster, forms, draft, asked, on_change }.draw();
     let words = sentences::request(cluster, forms, &props.requests[index], ui.lang);
+    let sentence = html! { <span key={u32::from(props.is_refused)}>{ sentence }</span> };
+    let time_id = format!("request-time-{key}");
     html! {
-        <li key={index} class="request">
+        <li {key} class="request" onkeydown={on_key(editing, &time_id)}>
             <span class="what">
-                { with_time(ui, at, on_time, sentence) }{ still_to_come(props, at) }
+                { with_time(ui, (&time_id, at), on_time, sentence) }{ still_to_come(props, at) }
             </span>
             { delete_button(ui, &words, FaultMsg::RequestRemoved { index }.into()) }
         </li>
@@ -262,10 +391,18 @@ fn still_to_come(props: &Props, at: Time) -> Html {
 
 fn delete_button(ui: &UiContext, what: &str, msg: Msg) -> Html {
     let label = ui.t(strings::DELETE);
+    let (send, platform) = (ui.send.clone(), ui.platform.clone());
+    let onclick = move |event: MouseEvent| {
+        // The second click of a double click lands on the row that has moved up.
+        if event.detail() < 2 {
+            platform.focus(LIST);
+            send.emit(msg.clone());
+        }
+    };
     html! {
         <button
             type="button" class="quiet small" aria-label={sentences::act_on(label, what, ui.lang)}
-            onclick={ui.on_click(msg)}
+            {onclick}
         >
             { label }
         </button>

@@ -6,6 +6,7 @@ pub(crate) mod list;
 pub(crate) mod lookup;
 pub(crate) mod numbering;
 pub(crate) mod offer;
+mod order;
 pub(crate) mod request_form;
 mod request_sentence;
 pub(crate) mod strings;

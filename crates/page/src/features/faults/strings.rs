@@ -1,14 +1,14 @@
 //! Texts of the editable sentences of faults and requests.
 
-use splitbrain_base::lang::{Lang, StaticText};
-use splitbrain_base::{text, words};
+use splitbrain_base::lang::{Lang, LocalizedText, StaticText};
+use splitbrain_base::{localized, text, words};
 use splitbrain_scenario::fault_table::field::{Field, VARIANT};
 
 words! {
     FAULT_SENTENCE: "At {at} ms: {what}", "{at} ms：{what}";
     OPERATOR_ASKS: "an operator tells {node} to {verb}", "运维人员让 {node} {verb}";
     REQUEST_KIND: "Request type", "请求类型";
-    BEFORE_SENDING: "before it sends", "在发送之前";
+    CRASH_BEFORE_SENDING: "crash before it sends", "在发送前崩溃";
     FOUND_NOTHING: "had no effect", "未生效";
     FAULT_KIND: "Fault type", "故障类型";
     SIDE: "Nodes of this side", "这一侧的节点";
@@ -56,4 +56,11 @@ pub fn displaced(meant: &str, hit: Option<&str>, lang: Lang) -> String {
             "现在找不到原来的 {meant}，未生效"
         ),
     }
+}
+
+pub fn sends_nothing(node: &str) -> LocalizedText {
+    localized!(
+        "{node} sends no message that a crash could stop in this run.",
+        "在这次运行中，{node} 没有发送任何能被崩溃阻止的消息。"
+    )
 }

@@ -4,18 +4,20 @@ use splitbrain_presentation::player::Status;
 use splitbrain_scenario::scenario::{Scenario, TimedRequest};
 use splitbrain_sim::fault::{Fault, TimedFault};
 use splitbrain_sim::protocol::NodeId;
+use splitbrain_sim::time::Time;
 
-use crate::features::edits::update::{edit_and_grow, leave_text, play_out, take};
-use crate::features::faults::numbering::{in_script, keeping_twins, named_now};
+use crate::features::edits::update::{edit_and_grow, leave_text, play_out, refuse, take};
+use crate::features::faults::numbering::{in_script, keeping_twins, named_now, script_cluster};
 use crate::features::faults::offer::next_request;
 use crate::features::faults::timing::{edit_time, end_of_preloading};
-use crate::features::faults::unsent;
+use crate::features::faults::{strings as words, unsent};
 use crate::features::selection::in_flight;
 use crate::features::{dialogs, playback};
 use crate::state::faults::FaultMsg;
 use crate::state::model::{Dialog, Model};
 use crate::state::msg::{Cmd, PageCmd};
 use crate::state::selection::{FaultMenu, Menu, Selection};
+use crate::ui::strings::faults::node_name;
 
 pub fn update(model: &mut Model, msg: FaultMsg) -> Vec<Cmd> {
     match msg {
@@ -36,8 +38,9 @@ pub fn update(model: &mut Model, msg: FaultMsg) -> Vec<Cmd> {
             leave_text(model);
             cmds
         }
-        FaultMsg::FaultChanged { index, fault } => replace_fault(model, index, Some(fault)),
-        FaultMsg::FaultRemoved { index } => replace_fault(model, index, None),
+        FaultMsg::FaultChanged { index, fault } => replace_fault(model, index, vec![fault]),
+        FaultMsg::UnsentCrashSet { index, node, at } => set_unsent_crash(model, index, node, at),
+        FaultMsg::FaultRemoved { index } => replace_fault(model, index, Vec::new()),
         FaultMsg::RequestChanged { index, request } => change_listed(model, |scenario| {
             // At the same time, it keeps its place among the others.
             match scenario.requests.get_mut(index) {
@@ -59,22 +62,50 @@ pub fn update(model: &mut Model, msg: FaultMsg) -> Vec<Cmd> {
     }
 }
 
-/// Replaces a fault, or with `None` removes it. The drops of a crash before sending go with it.
-fn replace_fault(model: &mut Model, index: usize, new: Option<TimedFault>) -> Vec<Cmd> {
-    let mut drops = model.run().map(unsent::drops_of_crashes).unwrap_or_default();
-    drops.retain(|(_, crash)| *crash == index);
-    let (new_time, generation) = (new.as_ref().map(|timed| timed.at), model.generation);
-    let cmds = change_listed(model, |scenario| {
-        let Some(old) = take(&mut scenario.faults, index) else { return };
-        let place = index - drops.len();
-        for (drop, _) in drops.into_iter().rev() {
-            take(&mut scenario.faults, drop);
+/// Removes a fault, with its drops if it is a crash before sending, and returns its time and place.
+fn take_fault(
+    scenario: &mut Scenario,
+    index: usize,
+    drops: &[(usize, usize)],
+) -> Option<(Time, usize)> {
+    let old = take(&mut scenario.faults, index)?;
+    let mut place = index;
+    for (drop, _) in drops.iter().rev().filter(|(_, crash)| *crash == index) {
+        take(&mut scenario.faults, *drop);
+        place -= 1;
+    }
+    Some((old.at, place))
+}
+
+/// Makes a fault a crash before sending, or moves such a crash to another node or time.
+fn set_unsent_crash(model: &mut Model, index: usize, node: NodeId, at: Time) -> Vec<Cmd> {
+    let Some(run) = model.run() else { return Vec::new() };
+
+    // What the node sends depends on the fault that is replaced.
+    let mut without = Scenario::clone(run.edited());
+    take_fault(&mut without, index, &unsent::drops_of_crashes(run));
+    match unsent::crash_from(&without, model.side, node, at) {
+        Some(faults) => replace_fault(model, index, faults),
+        None => {
+            let why = words::sends_nothing(&node_name(script_cluster(model, run), node));
+            refuse(model, why)
         }
-        match new {
+    }
+}
+
+/// Replaces a fault with those of one instant, or with none removes it.
+fn replace_fault(model: &mut Model, index: usize, new: Vec<TimedFault>) -> Vec<Cmd> {
+    let drops = model.run().map(unsent::drops_of_crashes).unwrap_or_default();
+    let (new_time, generation) = (new.first().map(|timed| timed.at), model.generation);
+    let cmds = change_listed(model, |scenario| {
+        let Some((old_time, place)) = take_fault(scenario, index, &drops) else { return };
+        for (offset, timed) in new.into_iter().enumerate() {
             // The order of an instant's faults matters, as for a crash and its restart.
-            Some(new) if new.at == old.at => scenario.faults.insert(place, new),
-            Some(new) => insert(scenario, new),
-            None => {}
+            if timed.at == old_time {
+                scenario.faults.insert(place + offset, timed);
+            } else {
+                insert(scenario, timed);
+            }
         }
     });
 

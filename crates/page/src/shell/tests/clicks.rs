@@ -1,7 +1,7 @@
 //! Edits by mouse of a run that has a written text, and the crash before sending.
 
 use splitbrain_draw::spacetime::aim::Target;
-use splitbrain_sim::fault::Fault;
+use splitbrain_sim::fault::{Fault, TimedFault};
 use splitbrain_sim::protocol::NodeId;
 use splitbrain_sim::time::Time;
 
@@ -58,7 +58,16 @@ fn a_click_between_a_step_and_its_sends_writes_two_lines_and_is_told_as_one_faul
 
     let at = DECIDED + 1;
     page.send(SelectionMsg::FaultsAsked { menu: FaultMenu::of_instant(at, None) });
-    assert_eq!(page.document().texts(".of-faults li .missed"), ["before it sends"]);
+    let chosen = page.document().texts(".of-faults option[selected]").join(" ");
+    assert_eq!(chosen, "crash before it sends C1");
+
+    // The verb comes back in the text too.
+    let faults = page.run().scenario.faults.clone();
+    let fault = TimedFault { at, fault: Fault::Pause { node: C1 } };
+    page.send(FaultMsg::FaultChanged { index: 2, fault });
+    page.send(FaultMsg::UnsentCrashSet { index: 0, node: C1, at });
+    assert!(text(&page).contains("crash C1 before it sends"), "{}", text(&page));
+    assert_eq!(page.run().scenario.faults, faults);
     assert_eq!(page.document().count(".of-faults li"), 1);
     page.send(FaultMsg::FaultRemoved { index: 2 });
     assert!(page.run().scenario.faults.is_empty() && !text(&page).contains("crash"));

@@ -156,3 +156,45 @@ fn undo_names_no_request_of_another_protocol_by_its_code() {
     type_text(&page, "scenario raft\ncrash S1");
     assert_eq!(page.document().attributes(".undoes", "title"), ["Undo: change the protocol"]);
 }
+
+#[test]
+fn a_crash_before_sending_is_a_verb_that_comes_back_with_its_drops() {
+    let page = Page::visit("?ui=full#commit.transfer");
+    let named = |name| page.run().cluster.nodes.iter().find(|it| it.name == name).expect(name).id;
+    let (c1, r1) = (named("C1"), named("R1"));
+    page.seek(20);
+    page.send(FaultMsg::FaultInjected { fault: Fault::Crash { node: c1 } });
+    open_list(&page);
+    // The crash is the last of its faults.
+    let index = || page.run().scenario.faults.len() - 1;
+    let set = |node, at| page.send(FaultMsg::UnsentCrashSet { index: index(), node, at });
+    set(c1, Time::from_ms(20));
+    let (faults, hash) = (page.run().scenario.faults.clone(), page.model().trace_hash());
+    assert_eq!((verbs(&page), faults.len()), (vec!["crash before it sends".into()], 3));
+    let told = Vec::from_iter(page.model().story.notes().iter().map(|it| it.text.en.clone()));
+    assert!(told.concat().contains("before it sends Commit"), "{told:?}");
+
+    let at = faults[0].at;
+    let fault = TimedFault { at, fault: Fault::Pause { node: c1 } };
+    page.send(FaultMsg::FaultChanged { index: index(), fault });
+    assert_eq!((verbs(&page), index()), (vec!["pause".into()], 0));
+    set(c1, at);
+    assert_eq!(page.model().trace_hash(), hash);
+
+    for (node, from) in [(r1, at), (c1, Time::ZERO)] {
+        set(node, from);
+        assert_eq!(verbs(&page), ["crash before it sends"]);
+        assert_ne!(page.run().scenario.faults, faults);
+    }
+    // Commit is the last that C1 sends.
+    set(c1, Time::from_ms(900));
+    assert_eq!(page.run().scenario.faults, faults);
+}
+
+#[test]
+fn a_node_that_sends_nothing_cannot_crash_before_it_sends() {
+    let page = Page::visit("?ui=full#paxos?until=300&q=none&f=20c2");
+    page.send(FaultMsg::UnsentCrashSet { index: 0, node: NodeId(2), at: Time::from_ms(20) });
+    page.document().assert_says(".problem", "A1 sends no message");
+    assert!(page.model().edits.undo.is_empty());
+}
