@@ -168,6 +168,19 @@ impl Model {
         self.playback.length.endless == Some(Endless::Sandbox)
     }
 
+    /// Whether the run is endless, but nothing happens after the playhead until the next edit.
+    pub(crate) fn is_quiet(&self) -> bool {
+        let is_over = |run: &Run| {
+            let is_last = run.finished && run.playhead.applied >= run.events;
+            let player = run.player.borrow();
+            // The cheap test looks only up to the present end of the run.
+            is_last
+                && player.progress().quiet
+                && player.simulation().activity().is_some_and(|activity| activity.is_idle)
+        };
+        self.is_endless() && self.runs.iter().all(is_over)
+    }
+
     /// Whether the run was edited here, or is a sandbox.
     pub fn is_users_run(&self) -> bool {
         !self.edits.undo.is_empty() || self.is_sandbox()

@@ -20,6 +20,7 @@ use crate::state::editor::FIRST_SCRIPT;
 use crate::state::gallery::{DESIGNS, INCIDENTS, section_address};
 use crate::state::model::Dialog;
 use crate::state::msg::Msg;
+use crate::state::settings::Layout;
 use crate::state::story_index::{story_count, topics_of_front_door};
 use crate::ui::context::{RenderContext, UiContext};
 
@@ -31,12 +32,15 @@ struct Visitor {
     seen: String,
     /// Whether the list of drafts is open, in which the last one may be deleted.
     is_listing: bool,
+    /// Whether the figure stands beside the pitch, and not before it.
+    is_wide: bool,
 }
 
 pub fn start(context: &RenderContext) -> Html {
     let RenderContext { ui, model, .. } = *context;
     let is_listing = matches!(model.dialog, Some(Dialog::Drafts));
-    let visitor = Visitor { ui: ui.clone(), seen: model.gallery.seen.clone(), is_listing };
+    let is_wide = model.settings.layout == Layout::Wide;
+    let visitor = Visitor { ui: ui.clone(), seen: model.gallery.seen.clone(), is_listing, is_wide };
     html! {
         <>
             { top(ui, model, context.loaded) }
@@ -53,10 +57,19 @@ pub fn start(context: &RenderContext) -> Html {
     }
 }
 
-fn pitch(Visitor { ui, seen, .. }: &Visitor) -> Html {
+fn pitch(Visitor { ui, seen, is_wide, .. }: &Visitor) -> Html {
     let is_draft = |key: &String| key.starts_with(PREFIX) || key == OLD_SCRIPT;
     let has_drafts = ui.platform.storage().keys().iter().any(is_draft);
     let list_drafts = ui.on_click(Msg::DialogOpened { dialog: Dialog::Drafts });
+    let resume = has_drafts.then(|| {
+        html! {
+            <button type="button" class="onward" onclick={list_drafts}>
+                { ui.t(words::CONTINUE_WORK) }{ line_icon(icons::ARROW) }
+            </button>
+        }
+    });
+    // On a phone, the figure fills the first screen.
+    let (above, below) = if *is_wide { (None, resume) } else { (resume, None) };
     let raft = Progress::of(&path_through(&["raft"], &topics_of_front_door()), seen);
     let start = if raft.is_under_way() { words::CONTINUE_RAFT } else { words::START_RAFT };
     html! {
@@ -66,6 +79,7 @@ fn pitch(Visitor { ui, seen, .. }: &Visitor) -> Html {
                 <em>{ ui.t(words::HEADLINE_VERB) }</em>
                 { ui.t(words::HEADLINE_AFTER) }
             </h1>
+            { above }
             <div class="pitch">
                 <p>{ ui.t(words::LEAD) }</p>
                 <div class="pitch-buttons">
@@ -79,11 +93,7 @@ fn pitch(Visitor { ui, seen, .. }: &Visitor) -> Html {
                     }
                     { onward(WRITE.to_string(), ui.t(words::WRITE_SCENARIO)) }
                 </div>
-                if has_drafts {
-                    <button type="button" class="onward" onclick={list_drafts}>
-                        { ui.t(words::CONTINUE_WORK) }{ line_icon(icons::ARROW) }
-                    </button>
-                }
+                { below }
             </div>
         </>
     }

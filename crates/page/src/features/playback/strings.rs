@@ -9,6 +9,7 @@ words! {
     STEP_ON: "Next event", "下一个事件";
     RUNNING: "Running", "运行中";
     PAUSED: "Paused", "已暂停";
+    FINISHED: "Finished", "已结束";
     SANDBOX: "Sandbox", "沙盒";
     SPEED: "Speed", "速度";
     WAIT_AT_NOTES: "Wait at notes", "在说明处等待";

@@ -35,6 +35,8 @@ pub struct TransportProps {
     pub simulating: bool,
     /// Whether the run has no end.
     pub endless: bool,
+    /// Whether nothing more happens in it.
+    pub is_quiet: bool,
     /// Whether a story waits for the button in its note, with which no other is to compete.
     pub is_started_by_note: bool,
 }
@@ -72,9 +74,7 @@ pub fn transport(props: &TransportProps) -> Html {
                 }
             </span>
             if props.endless {
-                <span class={classes!("run-state", props.playing.then_some("running"))}>
-                    { ui.t(if props.playing { words::RUNNING } else { words::PAUSED }) }
-                </span>
+                { run_state(props) }
             }
             if !brief {
                 { paces(ui, props.paces) }
@@ -91,6 +91,16 @@ pub fn transport(props: &TransportProps) -> Html {
             }
         </footer>
     }
+}
+
+/// Says what an endless run is doing.
+fn run_state(props: &TransportProps) -> Html {
+    let (class, label) = match (props.is_quiet, props.playing) {
+        (true, _) => ("run-state finished", words::FINISHED),
+        (false, true) => ("run-state running", words::RUNNING),
+        (false, false) => ("run-state", words::PAUSED),
+    };
+    html! { <span {class}>{ props.ui.t(label) }</span> }
 }
 
 /// Keeps room for the clock's decimal. The scrubber would otherwise twitch at each whole number.

@@ -21,6 +21,8 @@ words! {
     HEAL_ALL: "Heal all", "全部恢复";
     TOOL_HINT_MESSAGE: "Click a message. Play goes on to the next ones.",
         "点击一条消息。继续播放会停在下一批消息处。";
+    TOOL_HINT_QUIET: "No more messages will come. Click an arrow in the timeline.",
+        "不会再有新消息了。请点击时间线中的箭头。";
     TOOL_HINT_HIT: "Click more messages, or press Play.",
         "继续点击其他消息，或播放以查看后果。";
     NONE_IN_FLIGHT: "No message is in flight.", "没有在途消息。";

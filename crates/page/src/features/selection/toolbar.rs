@@ -41,6 +41,8 @@ pub struct PaletteProps {
     pub tool: Tool,
     /// Whether the tool has hit a message or a link.
     pub has_hit: bool,
+    /// Whether no more messages will be sent.
+    pub is_quiet: bool,
     pub shows_more: bool,
     pub protocol: &'static str,
     pub picking: Option<PickedSide>,
@@ -101,7 +103,7 @@ fn leading(protocol: &str) -> Vec<Tool> {
 }
 
 pub fn palette(props: &PaletteProps) -> Html {
-    let PaletteProps { ui, tool, has_hit, shows_more, picking, protocol } = props;
+    let PaletteProps { ui, tool, has_hit, is_quiet, shows_more, picking, protocol } = props;
     let first = leading(protocol);
     let shown = first.iter().filter_map(|tool| FAULTS.into_iter().find(|entry| entry.0 == *tool));
     let shown: Vec<Entry> = shown.collect();
@@ -109,6 +111,7 @@ pub fn palette(props: &PaletteProps) -> Html {
     others.extend(FAULTS.into_iter().filter(|entry| !first.contains(&entry.0)));
     let hint = match picking {
         Some(side) => side_hint(ui, side),
+        None if *is_quiet && tool.is_for_messages() => hint_line(ui, Some(words::TOOL_HINT_QUIET)),
         None if *has_hit && tool.is_for_messages() => hint_line(ui, Some(words::TOOL_HINT_HIT)),
         None if *has_hit && *tool == Tool::Cut => hint_line(ui, Some(words::TOOL_HINT_LINK_CUT)),
         None => hint_line(ui, hint(*tool)),

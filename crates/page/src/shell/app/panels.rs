@@ -228,6 +228,7 @@ pub fn transport(context: &RenderContext) -> Html {
             scrubber: pictures::scrubber(context),
             simulating: !run.finished,
             endless: model.is_endless(),
+            is_quiet: model.is_quiet(),
             is_started_by_note: is_started_by_note(model),
         },
     )

@@ -91,6 +91,7 @@ pub fn tools(context: &RenderContext) -> Html {
                 ui: ui.clone(),
                 tool: model.selection.tool,
                 has_hit: model.selection.has_hit,
+                is_quiet: model.is_quiet(),
                 shows_more,
                 picking: picked_side(model, &context.run.cluster),
                 protocol,

@@ -21,6 +21,7 @@ use crate::state::model::{Model, Run};
 use crate::state::msg::Msg;
 use crate::state::options::Options;
 use crate::state::playback::PlaybackMsg;
+use crate::state::selection::Tool;
 
 const S1: NodeId = NodeId(2);
 const S2: NodeId = NodeId(3);
@@ -161,6 +162,21 @@ fn a_hosts_crash_of_the_leader_ends_with_a_new_one_also_in_its_link() {
     assert_matches(&model.story.endings[0].text.en, "S[23] is the leader, and ");
     let shared = opened_at(&current_link(&model).expect("a link"), 0);
     assert_eq!(shared.trace_hash(), model.trace_hash());
+}
+
+#[test]
+fn a_sandbox_in_which_nothing_more_happens_says_so_and_points_to_the_timeline() {
+    let page = Page::open("paxos.sandbox");
+    page.pick(Tool::Drop);
+    let says = || [".run-state", ".palette .hint"].map(|it| page.document().text(it).to_string());
+    assert_eq!(says(), ["Running", "Click a message. Play goes on to the next ones."]);
+    page.seek(1_000);
+    assert_eq!(says(), ["Finished", "No more messages will come. Click an arrow in the timeline."]);
+
+    // A fault that is still to come counts, however late it is.
+    let fault = TimedFault { at: Time::from_ms(60_000), fault: Fault::Crash { node: NodeId(0) } };
+    page.send(FaultMsg::FaultSentByHost { fault });
+    assert_ne!(says()[0], "Finished");
 }
 
 #[test]
