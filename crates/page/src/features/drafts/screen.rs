@@ -24,6 +24,8 @@ pub struct Screen {
 
 impl Screen {
     pub fn of(model: &Model) -> Screen {
+        // The playhead alone leads to the first note of its moment, and not to an ending after it.
+        let shares_moment = matches!(model.story.notes(), [.., a, b] if a.moment == b.moment);
         Screen {
             side: model.side,
             is_held: model.playback.is_held,
@@ -32,7 +34,7 @@ impl Screen {
             shows_protocol: model.editor.shows_protocol,
             is_bare: model.story.is_bare,
             is_question: model.story.question.is_some(),
-            is_at_answer: model.story.is_at_answer(),
+            is_at_answer: model.story.is_at_answer() || shares_moment && model.story.shows_answer(),
         }
     }
 

@@ -209,6 +209,7 @@ mod thorough {
 
     #[test]
     fn nothing_that_a_user_has_made_is_lost_and_a_reload_changes_nothing() {
-        slow::seeds(16).for_each(walk);
+        // In walk 104, the ending shares its moment with another note.
+        slow::seeds(16).chain([104]).for_each(walk);
     }
 }
