@@ -43,9 +43,8 @@ fn an_operators_request_is_its_verb_in_chinese() {
 fn two_owners_are_in_the_views_of_two_nodes() {
     let run = runs::finished(&runs::open("ring?until=5100&q=10-4-join&f=1500c1.5000r1"));
     let told = Ending::of(&*run).expect("an ending").text.en;
-    let (_, views) = told.rsplit_once("two owners, one in ").expect(&told);
-    let (one, other) = views.split_once("’s view and one in ").expect(&told);
-    assert!(!other.starts_with(one), "{told}");
+    let views = "two owners, one as A, C, D and E see it and one as B sees it.";
+    assert!(told.ends_with(views), "{told}");
 }
 
 #[test]

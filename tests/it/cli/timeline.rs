@@ -40,8 +40,8 @@ fn has_rows(arguments: &[&str]) -> bool {
 fn a_fault_has_the_words_of_its_note() {
     let cases = [
         ("paxos p=1\npartition P1 A1", "P1 and A1 are cut off from the rest"),
-        // The majority is the smaller side here.
-        ("paxos p=3\npartition A2 A3", "P1, P2, P3 and A1 are cut off from the rest"),
+        // The writer's side is named, even if it has the majority.
+        ("paxos p=3\npartition A2 A3", "A2 and A3 are cut off from the rest"),
         (
             "paxos n=5\npartition A1 A2\nwait 5ms\npartition A3 P2",
             "P2 and A3 are cut off from the rest",

@@ -471,7 +471,7 @@ mod thorough {
             let mut members = [true, true, true, true, false, false];
             let (mut asked, mut faults, mut changed) = (Vec::new(), Vec::new(), Vec::new());
             let mut at = 500;
-            for _ in 0..8 {
+            for _ in 0..9 {
                 // A stays, to be looked at.
                 let node = chance.between(1, 5) as usize;
                 if members[node] && chance.one_in(3) {
@@ -495,6 +495,8 @@ mod thorough {
             );
             let player = finished(&open(&link));
             assert_eq!(violated_in(&*player), Vec::<&str>::new(), "{link}");
+            // After the last change, the picture shows the sum of all.
+            changed.pop();
             for (from, node) in changed {
                 let time = Time::from_ms(from + STEP - 1);
                 let moment = Moment { applied: player.events_until(time), time };

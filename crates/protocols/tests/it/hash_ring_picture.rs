@@ -113,9 +113,13 @@ fn the_notes_have_the_numbers_of_the_lookup() {
 }
 
 #[test]
-fn a_restart_is_the_latest_change() {
+fn a_restart_ends_in_the_sum_of_all_changes_or_else_in_the_latest() {
     let link = "ring?until=5100&q=10-4-join&f=1500c1.5000r1";
-    assert_eq!([1_000, 4_999, 5_001, 5_100].map(|ms| change(link, ms).moved), [56, 31, 31, 31]);
+    assert_eq!([1_000, 4_999, 5_001, 5_100].map(|ms| change(link, ms).moved), [56, 31, 56, 56]);
+    assert_eq!(change(link, 5_001).text.en, "E joined since the start");
+
+    // Back at its first placement, the ring has no sum to show.
+    let link = "ring?until=5100&q=none&f=1500c1.5000r1";
     assert!(change(link, 5_001).text.en.starts_with("B rejoined"));
 }
 
@@ -168,6 +172,10 @@ mod thorough {
             let link =
                 format!("ring?r=3&gossip=100&q={requests}&f={crash}c1.{restart}r1&until=2500");
             let player = finished(&open(&link));
+            let moves = |event: &u32| {
+                player.ring().reports(*event).iter().any(|it| it.subject == Subject::Move)
+            };
+            let last_move = (0..player.event_count()).rfind(moves).expect("a move");
             for applied in 1..=player.event_count() {
                 let at = Moment { applied, time: Time::ZERO };
                 let picture = player.ring().picture(None, at).expect("a ring");
@@ -180,7 +188,8 @@ mod thorough {
                 let told = reports.iter().find(|it| it.subject == Subject::Move);
                 let count = format!("{} of", change.moved);
                 let agrees = told.is_none_or(|it| it.remark.text.en.starts_with(&count));
-                assert!(agrees, "{link} {applied}");
+                let is_sum = change.text.en.ends_with("since the start");
+                assert!(agrees || is_sum && applied > last_move, "{link} {applied}");
             }
         }
     }

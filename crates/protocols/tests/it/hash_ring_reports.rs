@@ -93,7 +93,7 @@ fn a_returning_node_catches_up() {
     // The crash makes C and D the largest side, which is no return.
     assert_tells(
         "ring?q=none&f=100x0-1.200c0&until=3000",
-        &["On C’s side"],
+        &["As C and D see it"],
         &["catch up", "caught"],
     );
 }
@@ -269,20 +269,35 @@ mod thorough {
         reports.filter(|it| it.subject == subject).map(|it| it.remark.text.en).collect()
     }
 
-    /// Compares the picture and the last note on moves with the owners before and after a step.
-    fn check_moves(player: &dyn Player, [from, to]: [Moment; 2], old: &[u16], new: &[u16]) -> bool {
-        let moved = old.iter().zip(new).filter(|(old, new)| old != new).count() as u64;
-        let owned = |owners: &[u16], node| owners.iter().filter(|it| **it == node).count() as u64;
+    /// The sentences of the side that can be reached, without the names of its members.
+    fn of_largest_side(told: Vec<String>, cluster: &Cluster) -> Vec<String> {
+        let bare = |text: String| match text.split_once(" it, ") {
+            Some((side, rest)) if side.to_lowercase().starts_with("as ") => {
+                cluster.reaches(u16::from(side.as_bytes()[3] - b'A')).then(|| rest.to_string())
+            }
+            _ => Some(text),
+        };
+        told.into_iter().filter_map(bare).collect()
+    }
+
+    fn moved(old: &[u16], new: &[u16]) -> u64 {
+        old.iter().zip(new).filter(|(old, new)| old != new).count() as u64
+    }
+
+    /// Compares the picture with the owners before and after a step. After the last change it may
+    /// show the sum of all instead.
+    fn check_picture(player: &dyn Player, to: Moment, [first, old, new]: [&[u16]; 3]) -> bool {
         let picture = player.ring().picture(None, to).unwrap();
-        let note = told(player, from, to, Subject::Move).pop().unwrap_or_default();
-        let count = if moved == 0 { "no key".to_string() } else { format!("{moved} of 40 keys") };
+        let is_sum = picture.change.as_ref().is_some_and(|it| it.text.en.ends_with("the start"));
+        let old = if is_sum { first } else { old };
+        let moved = moved(old, new);
+        let owned = |owners: &[u16], node| owners.iter().filter(|it| **it == node).count() as u64;
 
         picture.former_keys == Vec::from_iter((0..NODES).map(|node| owned(old, node)))
             && picture.members.iter().all(|member| member.keys == owned(new, member.node.0))
             && picture.flows.iter().map(|(.., keys)| keys).sum::<u64>() == moved
             && (player.ring().unavailable_keys(to).is_some()
                 || picture.change.as_ref().is_some_and(|it| (it.moved, it.keys) == (moved, 40)))
-            && note.starts_with(&count)
     }
 
     #[test]
@@ -296,6 +311,8 @@ mod thorough {
             let (player, ring) = (&*player, ring.unwrap());
             let mut cluster = Cluster { members: (0..5).collect(), ..Cluster::default() };
             let mut holders = cluster.replicas(&ring, &keys);
+            let owners = |lists: &[Vec<u16>]| Vec::from_iter(lists.iter().map(|list| list[0]));
+            let first = owners(&holders);
 
             for (at, step) in (0..).map(|nth| 100 + STEP_MS * nth).zip(steps) {
                 let [from, fault, to] = [at - 1, at, at + STEP_MS - 1].map(|ms| moment(player, ms));
@@ -303,20 +320,25 @@ mod thorough {
                 cluster = Cluster { members: former.clone(), ..step };
                 cluster.follow(player, from, to);
                 let new = cluster.replicas(&ring, &keys);
-                let owners = |lists: &[Vec<u16>]| Vec::from_iter(lists.iter().map(|list| list[0]));
-                let is_right = check_moves(player, [from, to], &owners(&old), &owners(&new));
+                let told = |to, subject| of_largest_side(told(player, from, to, subject), &cluster);
+                let count = match moved(&owners(&old), &owners(&new)) {
+                    0 => "no key".to_string(),
+                    moved => format!("{moved} of 40 keys"),
+                };
+                let is_right = check_picture(player, to, [&first, &owners(&old), &owners(&new)])
+                    && told(to, Subject::Move).pop().is_some_and(|note| note.starts_with(&count));
                 assert!(is_right, "{at} ms of {link}\n{}", notes(&link));
 
                 // Each node that has failed is declared down once.
-                let mut declared = told(player, from, to, Subject::Declaration);
-                declared.retain(|text| text.ends_with("down") && !text.contains("side"));
+                let mut declared = told(to, Subject::Declaration);
+                declared.retain(|text| text.ends_with("down"));
                 for node in former.iter().filter(|node| !cluster.reaches(**node)) {
                     let times = declared.concat().matches(&name(NodeId(*node))).count();
                     assert_eq!(times, 1, "{node} at {at} ms of {link}");
                 }
 
                 // At the fault, clients learn what they can no longer do.
-                let service = told(player, from, fault, Subject::Service).join("\n");
+                let service = told(fault, Subject::Service).join("\n");
                 let up = |list: &[u16]| list.iter().filter(|node| cluster.reaches(**node)).count();
                 let needed = |list: &[u16]| usize::from(ring.write_quorum.size(list.len() as u16));
                 let lack = old.iter().filter(|list| up(list) < needed(list)).count();

@@ -34,7 +34,7 @@ fn a_link_opens_at_its_end_or_at_its_violation() {
         assert!(!page.model().playback.playing, "{link}");
     }
     let page = Page::visit("#threephase?n=2&f=40x2&until=3000");
-    page.document().assert_says(".lead.broken strong", r"aborted.*\. Atomicity is violated\.$");
+    page.document().assert_says(".lead.broken strong", r"aborted, so Atomicity is violated\.$");
     page.document().assert_says(".answer-rows .steps strong", "^R2 is cut off");
     page.document().assert_says(".answer-rows .violation", "^Atomicity is violated");
     let violation = page.run().player.borrow().violations(Lang::En).remove(0);
@@ -100,7 +100,7 @@ fn an_edited_answer_takes_the_room_of_the_first() {
 #[test]
 fn a_run_that_is_cut_short_says_so_last_and_can_be_continued() {
     let page = Page::visit("#commit?n=2&until=20&f=10p2.15g2");
-    page.document().assert_says(".lead strong", "The run stops at 20 ms, ");
+    page.document().assert_says(".lead strong", "; the run stops at 20 ms, ");
     assert_eq!(page.document().count(".continue-run"), 1);
     page.send(EditMsg::RunContinued);
     page.document().assert_says(".lead .answer strong", "^The transaction is committed.$");
@@ -111,7 +111,7 @@ fn a_run_that_is_cut_short_says_so_last_and_can_be_continued() {
 fn a_quotation_has_the_lead_and_the_rows_in_markdown() {
     let page = Page::visit(&format!("#{BLOCKED}"));
     let quotation = quotation(&page.model()).expect("a quotation");
-    assert!(quotation.starts_with("> **The transaction is undecided. "), "{quotation}");
+    assert!(quotation.starts_with("> **The transaction is undecided; "), "{quotation}");
     assert!(quotation.contains("\n> - C1, the coordinator, crashes. "), "{quotation}");
 }
 
@@ -120,8 +120,10 @@ fn write_has_the_rows_beside_its_steps_and_only_the_lead_in_the_band() {
     let page = Page::visit(&format!("#{BLOCKED}"));
     page.send(TextMsg::Shown);
     assert_eq!(page.document().count(".answer-rows") + page.document().count(".lead"), 0);
-    page.document()
-        .assert_says(".told-note .answer", "^The transaction is undecided.*blocked.\\s*$");
+    page.document().assert_says(
+        ".told-note .answer",
+        "^The transaction is undecided.*blocked. C1.*crashes.\\s*$",
+    );
 }
 
 #[test]
@@ -138,7 +140,7 @@ fn a_link_has_the_question_and_the_answer_that_share_was_given() {
         }
         page.send(Msg::DialogOpened { dialog: Dialog::Share });
         let lead = heading(&page.model()).expect("the fields").answer;
-        assert!(lead.ends_with("so they are blocked."), "{lead}");
+        assert!(lead.ends_with("so they are blocked. C1, the coordinator, crashes."), "{lead}");
 
         // The generated lead is not stored.
         let link = page.link();

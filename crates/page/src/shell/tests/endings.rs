@@ -76,7 +76,11 @@ fn a_crash_plays_out_and_its_link_and_undo_keep_their_lengths() {
     send(&mut model, PlaybackMsg::Played);
     crash(&mut model, S1);
     assert!(model.playback.playing && run(&model).until() > before);
-    assert!(last_note(&model).contains("C2 reads x = 1. This happens"), "{}", last_note(&model));
+    assert!(
+        last_note(&model).contains("C2 reads x = 1. S1, the leader, crashes."),
+        "{}",
+        last_note(&model)
+    );
     let shared = opened_at(&current_link(&model).expect("a link"), 0);
     assert_eq!((shared.trace_hash(), last_note(&shared)), (model.trace_hash(), last_note(&model)));
     play_for(&mut model, 1_500);
@@ -89,7 +93,7 @@ fn a_crash_plays_out_and_its_link_and_undo_keep_their_lengths() {
 fn an_opened_link_and_a_chosen_length_do_not_grow() {
     let mut model = opened_at("raft.normal?f=115244uc2", 0);
     assert_eq!((run(&model).until(), states(&model)), (Time(240_000), vec![EndState::Unfinished]));
-    assert!(last_note(&model).contains("The run stops at 240 ms"), "{}", last_note(&model));
+    assert!(last_note(&model).contains("the run stops at 240 ms"), "{}", last_note(&model));
     send(&mut model, EditMsg::UntilChanged { until: Time(200_000) });
     assert_eq!(run(&model).until(), Time(200_000));
 }

@@ -219,9 +219,9 @@ fn edits_that_pile_up_on_the_ring_are_counted_once() {
     }
     watch(&mut model, 30_000.0, |model| model.story.is_at_ending()).expect("an ending");
     let change = ring_change(&model).expect("a change");
-    assert!(change.text.en.starts_with("B left at"), "{change:?}");
-    assert!(change.flows.iter().all(|(from, ..)| *from == NodeId(1)), "{change:?}");
-    // The ending tells each edit again.
+    assert_eq!(change.text.en, "B left, E joined, F joined since the start");
+    assert!(change.flows.iter().all(|(from, to, _)| from.0 == 1 || to.0 >= 4), "{change:?}");
+    // The ending tells their sum.
     let notes = model.story.notes().iter().rev().skip(1).map(|note| note.text.en.as_str());
     let told: usize = notes.map(|text| text.matches(" of 24 keys move").count()).sum();
     assert_eq!(told, 3, "{:#?}", model.story.notes());
@@ -272,7 +272,7 @@ fn an_ending_leads_with_the_violation() {
     let mut model = opened_with(Options::default(), "paxos.gap?seed=2");
     send(&mut model, EditMsg::KeptRunning);
     let ending = &model.story.notes().last().expect("an ending").text.en;
-    let result = "Two values are chosen, first “blue” and now “green”. Agreement is violated. ";
+    let result = "Two values are chosen, first “blue” and now “green”, so Agreement is violated. ";
     assert!(ending.starts_with(result), "{ending}");
 }
 

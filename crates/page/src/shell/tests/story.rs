@@ -179,7 +179,7 @@ fn a_stricter_rule_is_told_and_can_be_tried_with_the_crash() {
     let told: Vec<&str> = model.story.notes().iter().map(|note| note.text.en.as_str()).collect();
     assert!(!told.iter().any(|note| note.contains("its value is chosen")), "{told:?}");
     assert!(
-        told.last().is_some_and(|last| last.contains("With “Phase 2 quorum” changed")),
+        told.last().is_some_and(|last| last.contains("with “Phase 2 quorum” changed")),
         "{told:?}"
     );
     assert!(model.story.is_experiment_open);
@@ -203,7 +203,7 @@ fn a_story_goes_on_until_it_is_known_that_it_gets_nowhere() {
     let violation = model.story.narration.violation.as_ref().map(|violation| &violation.headline);
     let said = violation.or(model.story.notes().last().map(|note| &note.text)).expect("an end");
     assert!(
-        said.en.contains("A client is waiting, and no running client holds the lock."),
+        said.en.contains("a client is waiting, and no running client holds the lock."),
         "{said:?}"
     );
     update(&mut model, Msg::Edit(EditMsg::RulesFixed));
