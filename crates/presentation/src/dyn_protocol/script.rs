@@ -7,7 +7,6 @@ use splitbrain_sim::fault::TimedFault;
 use splitbrain_sim::fixed_choices::FixedChoices;
 use splitbrain_sim::params::Params;
 use splitbrain_sim::protocol::{Goal, NodeId, Property, StateRows};
-use splitbrain_sim::scheduler::link_layer::LinkLayer;
 use splitbrain_sim::script_hooks::ScriptHooks;
 
 use crate::dyn_protocol::DynProtocol;
@@ -158,7 +157,7 @@ impl<P: ProtocolView> ScriptHooks<DynProtocol> for Erased<P> {
     }
 
     fn link_layer(&self) -> Option<Box<dyn std::any::Any>> {
-        Some(Box::new(LinkLayer::<DynProtocol>::new(self.reliable_links()?)))
+        Some(self.reliable_links()?.layer::<DynProtocol>())
     }
 
     fn has_local_messages(&self) -> bool {

@@ -8,7 +8,6 @@ use splitbrain_script::value::Value;
 use splitbrain_sim::assumptions::{ReliableLinks, SearchBounds};
 use splitbrain_sim::fixed_choices::FixedChoices;
 use splitbrain_sim::protocol::{NodeId, Property, StateRows};
-use splitbrain_sim::scheduler::link_layer::LinkLayer;
 use splitbrain_sim::script_hooks::ScriptHooks;
 
 use crate::own::{Memory, OwnProtocol, SCRIPT_RUNS, State, Timer, names, sizes};
@@ -21,7 +20,7 @@ impl ScriptHooks for OwnProtocol {
     }
 
     fn link_layer(&self) -> Option<Box<dyn Any>> {
-        Some(Box::new(LinkLayer::<Self>::new(self.reliable_links()?)))
+        Some(self.reliable_links()?.layer::<Self>())
     }
 
     fn has_local_messages(&self) -> bool {

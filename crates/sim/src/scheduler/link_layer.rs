@@ -10,6 +10,8 @@
 //! Acknowledgements, and retransmissions that are bound to fail, are not simulated: a message waits
 //! while either end is down or its link is cut. So a run comes to rest even if a node stays down.
 
+use std::any::Any;
+
 use crate::assumptions::ReliableLinks;
 use crate::event::{Event, EventKind, LossReason, MessageId, Sent};
 use crate::protocol::{NodeId, Protocol};
@@ -33,7 +35,7 @@ type Retransmit<P> = fn(&mut Simulation<P>, &SimulationConfig<P>, MessageId) -> 
 /// The state of reliable links. The scheduler calls their code through function pointers, so that
 /// the web page downloads it only with a protocol that has such links.
 #[derive(Clone, Debug)]
-pub struct LinkLayer<P: Protocol> {
+pub(super) struct LinkLayer<P: Protocol> {
     links: ReliableLinks,
     /// The messages that have not been delivered yet, in the order of sending.
     undelivered: Vec<Transmission<P>>,
@@ -73,9 +75,16 @@ enum Status {
     Scheduled,
 }
 
+impl ReliableLinks {
+    /// The implementation of these links, for `ScriptHooks::link_layer`.
+    pub fn layer<P: Protocol>(self) -> Box<dyn Any> {
+        Box::new(LinkLayer::<P>::new(self))
+    }
+}
+
 impl<P: Protocol> LinkLayer<P> {
     /// Creates the state of reliable links on which nothing has been sent.
-    pub fn new(links: ReliableLinks) -> LinkLayer<P> {
+    fn new(links: ReliableLinks) -> LinkLayer<P> {
         LinkLayer {
             links,
             undelivered: Vec::new(),

@@ -12,7 +12,7 @@ pub mod flight;
 #[doc(hidden)]
 pub mod inbox;
 #[doc(hidden)]
-pub mod link_layer;
+mod link_layer;
 pub mod node_runtime;
 #[doc(hidden)]
 pub mod queue;
