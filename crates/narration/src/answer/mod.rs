@@ -1,5 +1,5 @@
-//! The answer to what a run asks: its result, its faults, how the protocol dealt with them, and then
-//! every step of its author with what followed it.
+//! The answer to what a run asks: its result, its faults, how the protocol dealt with them, and
+//! then every step of its author with what followed it.
 //!
 //! > **The transaction is committed.** C1 crashes before it sends Commit, and then C1 restarts. The
 //! > coordinator C1 finds its decision in its log.

@@ -69,8 +69,8 @@ fn route(model: &mut Model, msg: &Msg) -> Outcome {
     // Some messages mean something else in the test of a real program.
     let test = if model.place == Place::Run { open_test(model) } else { None };
     Ok(match (msg, test) {
-        (Msg::Selection(msg), Some(test)) => (test.select)(model, msg.clone()),
-        (Msg::Fault(msg), Some(test)) => (test.inject)(model, msg.clone()),
+        (Msg::Selection(msg), Some(test)) => (test.select)(model, msg),
+        (Msg::Fault(msg), Some(test)) => (test.inject)(model, msg),
         (Msg::Edit(EditMsg::Undone), Some(test)) => (test.undo)(model),
         (Msg::Edit(EditMsg::Redone), Some(test)) => (test.redo)(model),
         (Msg::Export(ExportMsg::SaveAsked), Some(test)) => (test.save)(model),
@@ -88,7 +88,7 @@ fn route(model: &mut Model, msg: &Msg) -> Outcome {
         (Msg::FileRead { name, bytes }, _) => (editing()?.open_file)(model, name, bytes)?,
         (Msg::FilesRead { files }, _) => (editing()?.open_files)(model, files)?,
         (Msg::FileUnreadable { name }, _) => (editing()?.refuse_file)(model, name),
-        (Msg::DialogOpened { dialog }, _) => (editing()?.open_dialog)(model, dialog.clone()),
+        (Msg::DialogOpened { dialog }, _) => (editing()?.open_dialog)(model, dialog),
         (Msg::DialogClosed, _) => (editing()?.close_dialog)(model),
         (Msg::SeedAsked, _) => vec![Cmd::DrawSeed],
         (Msg::FileAsked, _) => editing().map(|_| vec![Cmd::PickFile])?,
@@ -103,31 +103,31 @@ fn route(model: &mut Model, msg: &Msg) -> Outcome {
         }
         (Msg::Demo(DemoMsg::Opened), _) => (editing()?.open_demo)(model),
         (Msg::Draft(msg), _) => (editing()?.drafts)(model, msg)?,
-        (Msg::Edit(msg), _) => (editing()?.edits)(model, msg.clone()),
-        (Msg::Editor(msg), _) => (editing()?.editor)(model, msg.clone()),
-        (Msg::Experiment(msg), _) => experiment(model, msg.clone())?,
-        (Msg::Explorer(msg), _) => (editing()?.explorer)(model, msg.clone()),
-        (Msg::Export(msg), _) => (editing()?.export)(model, msg.clone())?,
-        (Msg::Fault(msg), _) => (editing()?.faults)(model, msg.clone()),
-        (Msg::Grid(msg), _) => (editing()?.grid)(model, msg.clone()),
-        (Msg::ImportedHistory(msg), _) => (editing()?.history)(model, msg.clone()),
-        (Msg::ImportedTrace(msg), _) => (loaded(&TRACE_IMPORT)?.update)(model, msg.clone()),
-        (Msg::Lane(msg), _) => (editing()?.lanes)(model, msg.clone()),
+        (Msg::Edit(msg), _) => (editing()?.edits)(model, msg),
+        (Msg::Editor(msg), _) => (editing()?.editor)(model, msg),
+        (Msg::Experiment(msg), _) => experiment(model, msg)?,
+        (Msg::Explorer(msg), _) => (editing()?.explorer)(model, msg),
+        (Msg::Export(msg), _) => (editing()?.export)(model, msg)?,
+        (Msg::Fault(msg), _) => (editing()?.faults)(model, msg),
+        (Msg::Grid(msg), _) => (editing()?.grid)(model, msg),
+        (Msg::ImportedHistory(msg), _) => (editing()?.history)(model, msg),
+        (Msg::ImportedTrace(msg), _) => (loaded(&TRACE_IMPORT)?.update)(model, msg),
+        (Msg::Lane(msg), _) => (editing()?.lanes)(model, msg),
         (Msg::Notice(msg), _) => follow_up(notices::update::update(model, msg.clone()), model),
-        (Msg::Panel(msg), _) => (editing()?.panels)(model, msg.clone()),
+        (Msg::Panel(msg), _) => (editing()?.panels)(model, msg),
         (Msg::Playback(msg), _) => play(model, msg.clone()),
-        (Msg::Ring(msg), _) => (editing()?.ring)(model, msg.clone()),
+        (Msg::Ring(msg), _) => (editing()?.ring)(model, msg),
         (Msg::Search(msg), _) => follow_up(search::update::update(model, msg.clone()), model),
         // Nothing can be selected before that chunk is here.
         (Msg::Selection(SelectionMsg::Deselected), _) if editing().is_err() => Vec::new(),
-        (Msg::Selection(msg), _) => (editing()?.selection)(model, msg.clone()),
+        (Msg::Selection(msg), _) => (editing()?.selection)(model, msg),
         (Msg::Servers(msg), _) => (loaded(&SERVERS)?.update)(model, msg),
         (Msg::Settings(msg), _) => settings::update::update(model, msg.clone()),
-        (Msg::Side(msg), _) => (editing()?.sides)(model, msg.clone())?,
+        (Msg::Side(msg), _) => (editing()?.sides)(model, msg)?,
         (Msg::Story(StoryMsg::PresentationSwitched), _) => (editing()?.present)(model),
-        (Msg::Story(msg), _) => (loaded(&VIEWING)?.story)(model, msg.clone()),
+        (Msg::Story(msg), _) => (loaded(&VIEWING)?.story)(model, msg),
         (Msg::Text(msg), _) => (editing().and(loaded(&TEXT))?.update)(model, msg)?,
-        (Msg::Writing(msg), _) => (editing()?.writing)(model, msg.clone()),
+        (Msg::Writing(msg), _) => (editing()?.writing)(model, msg),
     })
 }
 
@@ -176,7 +176,7 @@ fn play(model: &mut Model, mut msg: PlaybackMsg) -> Vec<Cmd> {
     }
 }
 
-fn experiment(model: &mut Model, msg: ExperimentMsg) -> Outcome {
+fn experiment(model: &mut Model, msg: &ExperimentMsg) -> Outcome {
     loaded(&VIEWING)?;
     if matches!(msg, ExperimentMsg::SaveAsked { .. }) {
         editing()?;

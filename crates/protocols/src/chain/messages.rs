@@ -225,8 +225,8 @@ impl fmt::Display for Note {
             Note::HasWritten { key, value } => {
                 write!(f, "completes its write of {} = {}", key_name(*key), value_text(*value))
             }
-            // No program reads an explanation.
-            _ => fmt::Debug::fmt(self, f),
+            // An explanation has words only for readers.
+            _ => Ok(()),
         }
     }
 }

@@ -110,8 +110,8 @@ impl fmt::Display for Note {
             Note::Merges(siblings) => write!(f, "merges {siblings}"),
             Note::Finds(data) => write!(f, "reads {data}"),
             Note::HasWritten(data) => write!(f, "completes its write of {data}"),
-            // No program reads an explanation.
-            _ => fmt::Debug::fmt(self, f),
+            // An explanation has words only for readers.
+            _ => Ok(()),
         }
     }
 }

@@ -343,8 +343,8 @@ impl fmt::Display for Note {
             }
             Note::Waits { key } => write!(f, "cannot serve {key} yet"),
             Note::GivesUp { key } => write!(f, "gives up on {key}: no replica responds"),
-            // No program reads an explanation.
-            _ => fmt::Debug::fmt(self, f),
+            // An explanation has words only for readers.
+            _ => Ok(()),
         }
     }
 }

@@ -185,8 +185,8 @@ impl fmt::Display for Note {
             Note::Refuses { token, highest } => {
                 write!(f, "rejects token {token} because it has seen {highest}")
             }
-            // No program reads an explanation.
-            _ => fmt::Debug::fmt(self, f),
+            // An explanation has words only for readers.
+            _ => Ok(()),
         }
     }
 }

@@ -142,8 +142,8 @@ impl fmt::Display for Note {
             Note::Learns(value) => write!(f, "learns {value}"),
             Note::Leads => f.write_str("takes over as distinguished proposer"),
             Note::Follows(node) => write!(f, "follows P{}", node.0 + 1),
-            // No program reads an explanation.
-            _ => fmt::Debug::fmt(self, f),
+            // An explanation has words only for readers.
+            _ => Ok(()),
         }
     }
 }

@@ -75,8 +75,8 @@ impl fmt::Display for Note {
             Note::TimesOut { view } => write!(f, "times out and asks for view {view}"),
             Note::Joins { view } => write!(f, "joins the view change to view {view}"),
             Note::Enters { view } => write!(f, "enters view {view}"),
-            // No program reads an explanation.
-            _ => fmt::Debug::fmt(self, f),
+            // An explanation has words only for readers.
+            _ => Ok(()),
         }
     }
 }

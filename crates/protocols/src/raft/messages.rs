@@ -422,8 +422,8 @@ impl fmt::Display for Note {
             Note::DiscardsCorrupt(entry) => write!(f, "discards corrupt {entry} as uncommitted"),
             Note::IsRecovering => f.write_str("serves no requests until its log is repaired"),
             Note::RecoveryTimesOut => f.write_str("steps down: it cannot repair its log"),
-            // No program reads an explanation.
-            _ => fmt::Debug::fmt(self, f),
+            // An explanation has words only for readers.
+            _ => Ok(()),
         }
     }
 }

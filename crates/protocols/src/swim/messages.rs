@@ -207,8 +207,8 @@ impl Display for Note {
             Note::Hears(member, status) => write!(f, "hears that {} is {status}", Name(member)),
             Note::Refutes(incarnation) => write!(f, "refutes with incarnation {incarnation}"),
             Note::Stretches(factor) => write!(f, "sets its health multiplier to ×{factor}"),
-            // No program reads an explanation.
-            _ => fmt::Debug::fmt(self, f),
+            // An explanation has words only for readers.
+            _ => Ok(()),
         }
     }
 }

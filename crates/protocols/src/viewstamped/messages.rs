@@ -244,8 +244,8 @@ impl fmt::Display for Note {
             Note::IgnoresOldIncarnation(sender) => {
                 write!(f, "ignores the message, because {sender} has restarted since")
             }
-            // No program reads an explanation.
-            _ => fmt::Debug::fmt(self, f),
+            // An explanation has words only for readers.
+            _ => Ok(()),
         }
     }
 }

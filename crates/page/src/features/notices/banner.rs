@@ -4,6 +4,7 @@ use yew::prelude::*;
 
 use crate::features::notices::strings as words;
 use crate::state::model::Model;
+use crate::state::msg::Msg;
 use crate::state::notices::NoticeMsg;
 use crate::ui::context::UiContext;
 use crate::ui::strings;
@@ -13,7 +14,7 @@ pub fn banner(ui: &UiContext, model: &Model) -> Html {
     html! {
         <div class="banner" role="status">
             <p>{ ui.localized(text) }</p>
-            <button type="button" class="small" onclick={ui.on_click(NoticeMsg::BannerClosed)}>
+            <button type="button" class="small" onclick={on_click(ui, NoticeMsg::BannerClosed)}>
                 { ui.t(strings::CLOSE) }
             </button>
         </div>
@@ -38,14 +39,19 @@ pub fn failed_download(props: &FailedDownloadProps) -> Html {
     html! {
         <div class="banner" role="alert">
             <p>{ ui.t(text) }</p>
-            <button type="button" class="small" onclick={ui.on_click(NoticeMsg::FetchedAgain)}>
+            <button type="button" class="small" onclick={on_click(ui, NoticeMsg::FetchedAgain)}>
                 { ui.t(label) }
             </button>
             if props.has_run {
-                <button type="button" class="small" onclick={ui.on_click(NoticeMsg::FetchGivenUp)}>
+                <button type="button" class="small" onclick={on_click(ui, NoticeMsg::FetchGivenUp)}>
                     { ui.t(strings::CLOSE) }
                 </button>
             }
         </div>
     }
+}
+
+/// Unlike [`UiContext::on_click`], it clones no [`Msg`], whose code is not in the first download.
+fn on_click(ui: &UiContext, msg: NoticeMsg) -> Callback<MouseEvent> {
+    ui.send.reform(move |_| Msg::Notice(msg.clone()))
 }

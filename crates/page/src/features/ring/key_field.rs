@@ -3,10 +3,12 @@
 use splitbrain_draw::memo::memo;
 use yew::prelude::*;
 
+use crate::features::ring::ring_tools;
 use crate::features::ring::strings as words;
 use crate::state::msg::Msg;
 use crate::state::ring::RingMsg;
 use crate::ui::context::UiContext;
+use splitbrain_sim::protocol::NodeId;
 
 /// The most characters of a key, as in memcached.
 const KEY_CHARS_MAX: &str = "250";
@@ -15,11 +17,11 @@ const KEY_CHARS_MAX: &str = "250";
 pub struct FieldProps {
     pub ui: UiContext,
     pub key: String,
-    /// The message of “Add node”, if that button stands here because no toolbar is in view.
-    pub add_node: Option<Msg>,
+    /// The nodes that could join, if “Add node” stands here because no toolbar is in view.
+    pub outside: Option<Vec<NodeId>>,
 }
 
-pub fn key_field(FieldProps { ui, key, add_node }: &FieldProps) -> Html {
+pub fn key_field(FieldProps { ui, key, outside }: &FieldProps) -> Html {
     let form = NodeRef::default();
     let submit = {
         let (ui, form) = (ui.clone(), form.clone());
@@ -33,8 +35,8 @@ pub fn key_field(FieldProps { ui, key, add_node }: &FieldProps) -> Html {
         <form ref={form} class="look-up" onsubmit={submit}>
             { memo(input, (ui.clone(), key.clone())) }
             <button type="submit" class="small">{ ui.t(words::LOOK_UP) }</button>
-            if let Some(msg) = add_node {
-                <button type="button" class="small add-node" onclick={ui.on_click(msg.clone())}>
+            if let Some(msg) = outside.as_deref().and_then(ring_tools::join) {
+                <button type="button" class="small add-node" onclick={ui.on_click(msg)}>
                     { ui.t(words::ADD_NODE) }
                 </button>
             }

@@ -46,11 +46,7 @@ pub fn drawing(context: &RenderContext, nodes: Html) -> Html {
 
     let key = model.ring.key.clone().unwrap_or_default();
     let is_phone = model.settings.layout == Layout::Narrow;
-    let add_node = if is_phone && model.has_tools() {
-        ring_tools::join(&outside(context, &source.view))
-    } else {
-        None
-    };
+    let outside = (is_phone && model.has_tools()).then(|| outside(context, &source.view));
 
     let props = BoardProps {
         ring: RingProps {
@@ -63,7 +59,7 @@ pub fn drawing(context: &RenderContext, nodes: Html) -> Html {
         },
         contents,
         nodes,
-        field: memo(key_field, FieldProps { ui: ui.clone(), key, add_node }),
+        field: memo(key_field, FieldProps { ui: ui.clone(), key, outside }),
         slider: if contents.has_slider {
             context.ring(|views| views.slider)
         } else {

@@ -53,7 +53,7 @@ pub fn open_intact(
     let Decoded { scenario, provenance } =
         Reader { payload, protocols: &catalog::protocols() }.read().ok()?;
 
-    // A typed link grows to reach its inputs. One that can't grow gets a banner, from the whole reader.
+    // A typed link grows to reach its inputs. If it can't, the whole reader shows a banner.
     let grows = has_late_inputs(&scenario);
     if !scenario.compared_with.is_empty()
         || grows && (pairs.starts_with("c=") || pairs_fix_length(pairs))

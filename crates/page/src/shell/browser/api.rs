@@ -28,6 +28,8 @@ use crate::state::playback::PlaybackMsg;
 use crate::state::selection::Selection;
 use crate::state::settings::SettingsMsg;
 
+type Command = fn() -> Msg;
+
 pub fn install(window: &Window, store: &StoreHandle, browser: &Rc<Browser>) {
     let api = js_sys::Object::new();
     let store = &store.0;
@@ -46,17 +48,18 @@ pub fn install(window: &Window, store: &StoreHandle, browser: &Rc<Browser>) {
         let events = events.as_f64().unwrap_or(1.0);
         shared.dispatch(Msg::Playback(PlaybackMsg::Stepped { events: events as i32 }));
     });
-    for (name, msg) in [
-        ("play", Msg::Playback(PlaybackMsg::PlayedThrough)),
+    let commands: [(&str, Command); 6] = [
+        ("play", || Msg::Playback(PlaybackMsg::PlayedThrough)),
         // `embed.js` calls this at a click on the image, so a reader is there.
-        ("playImage", Msg::Playback(PlaybackMsg::Played)),
-        ("pause", Msg::Playback(PlaybackMsg::Paused)),
-        ("keepRunning", Msg::Edit(EditMsg::KeptRunning)),
-        ("undo", Msg::Edit(EditMsg::Undone)),
-        ("redo", Msg::Edit(EditMsg::Redone)),
-    ] {
+        ("playImage", || Msg::Playback(PlaybackMsg::Played)),
+        ("pause", || Msg::Playback(PlaybackMsg::Paused)),
+        ("keepRunning", || Msg::Edit(EditMsg::KeptRunning)),
+        ("undo", || Msg::Edit(EditMsg::Undone)),
+        ("redo", || Msg::Edit(EditMsg::Redone)),
+    ];
+    for (name, msg) in commands {
         let shared = store.clone();
-        add::<dyn Fn(), _>(&api, name, move || shared.dispatch(msg.clone()));
+        add::<dyn Fn(), _>(&api, name, move || shared.dispatch(msg()));
     }
     let shared = store.clone();
     add::<dyn Fn(String), _>(&api, "setTheme", move |name: String| {

@@ -92,7 +92,7 @@ chunk! {
         tasks: tasks::ALL,
         inspection: Inspection::ALL,
         analysis: Analysis::ALL,
-        story: story::update::update,
+        story: |model, msg| story::update::update(model, msg.clone()),
         play_story: story::update::play_back,
         play_figure: figure::update::play_back,
         link: current_link,
@@ -152,7 +152,7 @@ chunk! {
         open_file: input::file,
         open_files: input::files,
         refuse_file: input::unreadable,
-        open_dialog: dialogs::open,
+        open_dialog: |model, msg| dialogs::open(model, msg.clone()),
         close_dialog: dialogs::close,
         open_demo: gallery::demo::open,
         visits: tables::VisitFunctions {
@@ -164,26 +164,29 @@ chunk! {
         present: |model| {
             story::writing::update::after_draft(model, story::update::switch_presentation)
         },
-        editor: editor::update::update,
-        edits: edits::update::update,
-        explorer: explorer::update::update,
+        editor: |model, msg| editor::update::update(model, msg.clone()),
+        edits: |model, msg| edits::update::update(model, msg.clone()),
+        explorer: |model, msg| explorer::update::update(model, msg.clone()),
         export: |model, msg| {
             let of_trace = TRACE_IMPORT.get().map(|chunk| chunk.export);
+            let msg = msg.clone();
             import_export::update(model, msg, current_link, of_trace, &GIF, loaded_drawings())
         },
-        faults: faults::update::update,
-        grid: grid::update::update,
-        history: imported_history::open::update,
-        lanes: |model, msg| lanes::update::update(model, msg, LANES.get().map(|it| it.next_break)),
+        faults: |model, msg| faults::update::update(model, msg.clone()),
+        grid: |model, msg| grid::update::update(model, msg.clone()),
+        history: |model, msg| imported_history::open::update(model, msg.clone()),
+        lanes: |model, msg| {
+            lanes::update::update(model, msg.clone(), LANES.get().map(|it| it.next_break))
+        },
         panels: |model, msg| {
-            features::panels::update::update(model, msg);
+            features::panels::update::update(model, msg.clone());
             Vec::new()
         },
-        ring: ring::update::update,
-        selection: selection::update::update,
-        sides: comparison::update::update,
+        ring: |model, msg| ring::update::update(model, msg.clone()),
+        selection: |model, msg| selection::update::update(model, msg.clone()),
+        sides: |model, msg| comparison::update::update(model, msg.clone()),
         describe: selection::preview::describe,
-        writing: story::writing::update::update,
+        writing: |model, msg| story::writing::update::update(model, msg.clone()),
         refresh: derived::details::refresh,
         chunk_needed_by: input::chunk_needed_by,
         lesson_chunk: catalog::lessons::lesson_chunk,
@@ -239,8 +242,8 @@ chunk! {
         open_file: code::open::program,
         open_files: code::open::several_files,
         update: code::update::update,
-        select: code::injection::select,
-        inject: code::injection::inject,
+        select: |model, msg| code::injection::select(model, msg.clone()),
+        inject: |model, msg| code::injection::inject(model, msg.clone()),
         undo: |model| code::update::edit(model, code::runs::undo),
         redo: |model| code::update::edit(model, code::runs::redo),
         save: code::share::save,
@@ -256,7 +259,8 @@ chunk! {
         },
         open_link: experiments::open::link,
         update: |model, msg| {
-            experiments::update::update(model, msg, loaded(&TEXT).map(|chunk| chunk.experiment))
+            let of_text = loaded(&TEXT).map(|chunk| chunk.experiment);
+            experiments::update::update(model, msg.clone(), of_text)
         },
     };
 
@@ -281,7 +285,7 @@ chunk! {
         reopen: imported_trace::open::reopen,
         open_source: imported_trace::open::source,
         open_files: imported_trace::update::open_files,
-        update: imported_trace::update::update,
+        update: |model, msg| imported_trace::update::update(model, msg.clone()),
         link: imported_trace::open::payload,
         export: imported_trace::export::export,
         run: imported_trace::open::run,

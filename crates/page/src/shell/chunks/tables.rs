@@ -40,6 +40,8 @@ use crate::ui::derived::{self, DerivedState};
 use crate::ui::platform::Platform;
 
 type Update<M> = fn(&mut Model, M) -> Vec<Cmd>;
+/// An update that clones its message itself, which keeps that code out of the first download.
+type Route<M> = fn(&mut Model, &M) -> Vec<Cmd>;
 type Action = fn(&mut Model) -> Vec<Cmd>;
 /// Brings derived data up to date with a run.
 type Refresh<T> = fn(&mut T, &Model, &Run);
@@ -58,7 +60,7 @@ pub struct Viewing {
     pub tasks: TaskFunctions,
     pub inspection: Inspection<DynProtocol>,
     pub analysis: Analysis<DynProtocol>,
-    pub story: Update<story::StoryMsg>,
+    pub story: Route<story::StoryMsg>,
     pub play_story: Update<playback::PlaybackMsg>,
     pub play_figure: Update<playback::PlaybackMsg>,
     pub link: WriteLink,
@@ -77,27 +79,27 @@ pub struct Editing {
     pub open_file: fn(&mut Model, &str, &[u8]) -> Outcome,
     pub open_files: fn(&mut Model, &[NamedFile]) -> Outcome,
     pub refuse_file: fn(&mut Model, &str) -> Vec<Cmd>,
-    pub open_dialog: Update<Dialog>,
+    pub open_dialog: Route<Dialog>,
     pub close_dialog: Action,
     pub open_demo: Action,
     pub visits: VisitFunctions,
     pub drafts: fn(&mut Model, &DraftMsg) -> Outcome,
     pub present: Action,
-    pub editor: Update<editor::EditorMsg>,
-    pub edits: Update<edits::EditMsg>,
-    pub explorer: Update<explorer::ExplorerMsg>,
-    pub export: fn(&mut Model, sharing::ExportMsg) -> Outcome,
-    pub faults: Update<faults::FaultMsg>,
-    pub grid: Update<grid::GridMsg>,
-    pub history: Update<imported_history::HistoryMsg>,
-    pub lanes: Update<lanes::LaneMsg>,
-    pub panels: Update<panels::PanelMsg>,
-    pub ring: Update<ring::RingMsg>,
-    pub selection: Update<selection::SelectionMsg>,
-    pub sides: fn(&mut Model, comparison::SideMsg) -> Outcome,
+    pub editor: Route<editor::EditorMsg>,
+    pub edits: Route<edits::EditMsg>,
+    pub explorer: Route<explorer::ExplorerMsg>,
+    pub export: fn(&mut Model, &sharing::ExportMsg) -> Outcome,
+    pub faults: Route<faults::FaultMsg>,
+    pub grid: Route<grid::GridMsg>,
+    pub history: Route<imported_history::HistoryMsg>,
+    pub lanes: Route<lanes::LaneMsg>,
+    pub panels: Route<panels::PanelMsg>,
+    pub ring: Route<ring::RingMsg>,
+    pub selection: Route<selection::SelectionMsg>,
+    pub sides: fn(&mut Model, &comparison::SideMsg) -> Outcome,
     /// What the tool in hand would do to a target on a side, in words.
     pub describe: fn(&Model, usize, Target) -> String,
-    pub writing: Update<story::WritingMsg>,
+    pub writing: Route<story::WritingMsg>,
     pub refresh: Refresh<DerivedState>,
     pub chunk_needed_by: fn(&str) -> Option<&'static File>,
     pub lesson_chunk: fn(&Scenario) -> Option<&'static File>,
@@ -134,8 +136,8 @@ pub struct Code {
     pub open_file: fn(&mut Model, &str, &[u8]) -> Vec<Cmd>,
     pub open_files: Update<Vec<NamedFile>>,
     pub update: fn(&mut Model, &Opaque) -> Vec<Cmd>,
-    pub select: Update<selection::SelectionMsg>,
-    pub inject: Update<faults::FaultMsg>,
+    pub select: Route<selection::SelectionMsg>,
+    pub inject: Route<faults::FaultMsg>,
     pub undo: Action,
     pub redo: Action,
     pub save: Action,
@@ -147,7 +149,7 @@ pub struct Code {
 pub struct Experiment {
     pub views: ExperimentViews,
     pub open_link: fn(&mut Model, &str) -> Outcome,
-    pub update: fn(&mut Model, experiments::ExperimentMsg) -> Outcome,
+    pub update: fn(&mut Model, &experiments::ExperimentMsg) -> Outcome,
 }
 
 pub struct Servers {
@@ -167,7 +169,7 @@ pub struct TraceImport {
     pub reopen: Reopen,
     pub open_source: Update<Source>,
     pub open_files: fn(&mut Model, &[history::File]) -> Vec<Cmd>,
-    pub update: Update<imported_trace::ImportedTraceMsg>,
+    pub update: Route<imported_trace::ImportedTraceMsg>,
     pub link: fn(&imported_trace::ImportedTrace) -> Result<String, LocalizedText>,
     pub export: ExportTrace,
     pub run: RunLink,

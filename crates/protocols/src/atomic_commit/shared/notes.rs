@@ -188,8 +188,8 @@ impl Note {
             }
             Note::QuorumMissing(_) => "times out waiting for a quorum[ on @]".into(),
             Note::KnowsNothing(_) => "finds no trace of [@|the transaction] in its log".into(),
-            // No program reads an explanation.
-            _ => return format!("{self:?}"),
+            // An explanation has words only for readers.
+            _ => return String::new(),
         };
         terms.fill(&template, id)
     }

@@ -642,8 +642,8 @@ impl Finding {
                 let writer = (terms.transaction)(*writer);
                 (id, format!("@ reads an uncommitted write of {writer} at {who}"))
             }
-            // No program reads an explanation.
-            Finding::Deadlock(_) => return format!("{self:?}"),
+            // An explanation has words only for readers.
+            Finding::Deadlock(_) => return String::new(),
             Finding::AddsUpTo { total, expected } => {
                 return format!("the total balance is {total} instead of {expected}");
             }

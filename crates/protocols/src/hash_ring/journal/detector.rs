@@ -92,8 +92,8 @@ impl Detector {
         }
     }
 
-    /// Notes that `accuser` has a node as down. That is a declaration unless gossip can have brought
-    /// it.
+    /// Notes that `accuser` has a node as down. That is a declaration unless gossip can have
+    /// brought it.
     fn note_down(
         &mut self,
         world: World<'_>,

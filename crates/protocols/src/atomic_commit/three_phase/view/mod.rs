@@ -146,7 +146,7 @@ impl ProtocolView for ThreePhase {
     fn note(&self, note: &Note, context: &NoteContext<Self>) -> NoteText {
         let rules = Rules {
             locking: LOCKING,
-            // Only a node that has restarted asks, and that may be the coordinator, which has no vote.
+            // Only a node that has restarted asks. That may be the coordinator, with no vote.
             doubt: None,
             restart: self.asks.then_some(Rule::switch("recover", "alone")),
             missing_votes: self.all_must_vote_yes.then_some(UNANIMITY),
