@@ -18,7 +18,7 @@ use crate::answer::triggers::{chain_to, start_of_step};
 use crate::outcome::Outcome;
 use crate::requests::client_requests;
 
-/// The most steps that the lead names. The rows have all of them.
+/// How many steps of a long list the lead names. The rows have all of them.
 const STEPS_MAX: usize = 4;
 
 /// Two sentences without full stops, with their sources in the rows. Either may be empty.
@@ -89,7 +89,9 @@ fn faults(player: &dyn Player, steps: &[Step]) -> LocalizedText {
 
 /// Joins the last of some steps into one clause, and counts the others.
 fn listed(steps: &[&Step]) -> LocalizedText {
-    let (earlier, named) = steps.split_at(steps.len().saturating_sub(STEPS_MAX));
+    // To count one step takes as long as to name it.
+    let counted = if steps.len() > STEPS_MAX + 1 { steps.len() - STEPS_MAX } else { 0 };
+    let (earlier, named) = steps.split_at(counted);
     let Some((first, others)) = named.split_first() else { return LocalizedText::default() };
 
     let mut text = as_clause(&first.text);
@@ -103,7 +105,6 @@ fn listed(steps: &[&Step]) -> LocalizedText {
     }
     match earlier.len() {
         0 => text,
-        1 => localized!("after another step, {}", "在另一个步骤之后，{}", text),
         count => localized!("after {count} other steps, {}", "在另外 {count} 个步骤之后，{}", text),
     }
 }
