@@ -34,6 +34,7 @@ function visitsOf(all) {
     { chunks: [...CHUNKS_OF.paxos, "full_page"], weight: WEIGHT.page },
     { chunks: [...CHUNKS_OF.paxos, "viewing", "editing"], weight: WEIGHT.later },
     { chunks: [...CHUNKS_OF.backup, "start"], weight: WEIGHT.budgeted },
+    { chunks: [...CHUNKS_OF.raft, "logs"], weight: WEIGHT.budgeted },
     // The README's link, and the heaviest shared run.
     { chunks: ["commit", "links"], weight: WEIGHT.budgeted },
     { chunks: ["ring", "links"], weight: WEIGHT.budgeted },
