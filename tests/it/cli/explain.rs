@@ -98,7 +98,7 @@ mod thorough {
             ("raft.sandbox?until=5000&f=20c2.60c6", "S1 crashes. S5 crashes."),
             ("paxos.sandbox?until=3000&f=100c2.100c3&q=5-0-blue.500-1-green", "“blue” is chosen"),
             ("shard.sandbox?until=5000&f=169c3", "G2 is still down"),
-            ("backup.sandbox?until=5000&f=25p5", "With S1’s lease expired, no write can succeed."),
+            ("backup.sandbox?until=5000&f=25p5", "with S1’s lease expired, no write can succeed."),
             ("ring.sandbox?r=1&until=20000&f=500c1", "5 of 24 keys are stored only on"),
         ] {
             let notes = notes(link, "");
