@@ -105,11 +105,13 @@ pub(crate) fn tell_run_with(
 ) -> Narration {
     let difference = compared.difference;
     let mut notes = author_notes(player, story, compared);
+
     if compared.is_here_changed
         && let Some(true_notes) = needs_broken_rule
     {
         notes.truncate(true_notes);
     }
+
     let mut violation = violation::explain(player, highlights, subject, compared);
     if let Some(violation) = &mut violation {
         // Play stops once for the violation and the author's note on it.
@@ -123,10 +125,12 @@ pub(crate) fn tell_run_with(
         violation.moment =
             note.filter(|moment| moment.time.since(at.time) <= NOTE_LAG_US).unwrap_or(at);
     }
+
     // From the first omitted note on, the notes are generated.
     let is_cut = notes.len() < story.notes.len() && compared.is_here_changed;
     let last = notes.last().map_or(0, |note| note.moment.applied);
     let generated_from = difference.into_iter().chain(is_cut.then_some(last)).min();
+
     let is_all_generated = story.notes.is_empty() || is_annotated(story);
     if let Some(first) = is_all_generated.then_some(0).or(generated_from) {
         let explained = violation.as_ref().and_then(|violation| violation.steps.last());

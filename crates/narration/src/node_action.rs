@@ -295,11 +295,13 @@ pub(super) fn rule_effect(
     let event = Event::of(player, difference.event)?;
     let other = Event::of(fixed_run, difference.other)?;
     let with_rule = with_rule(rule);
+
     if !is_same_place(&event, &other) && other.en.time < event.en.time {
         let (ms, earlier) = (words::clock_ms(other.en.time), sentence(fixed_run, &other, &[]));
         let with_rule = localized!("{}, at {ms} ms: {}", "{}，{ms} ms 时，{}", with_rule, earlier);
         return Some(RuleEffect { event: LocalizedText::default(), with_rule, names_time: true });
     }
+
     let differ =
         |(event, other): &(Event, Event)| event.actions(player) != other.actions(fixed_run);
     let both = (event, other);
@@ -307,6 +309,7 @@ pub(super) fn rule_effect(
     let found = finding_with_rule(player, fixed_run, difference);
     let is_hidden = is_same_place(&both.0, &both.1) && !differ(&both) && found.is_none();
     let (event, other) = synced.filter(|later| is_hidden && differ(later)).unwrap_or(both);
+
     let actions = event.actions(player);
     let others = other.actions(fixed_run);
     let who = event.en.node.map(|node| name(player.cluster(), node)).unwrap_or_default();
@@ -314,6 +317,7 @@ pub(super) fn rule_effect(
         || (event.en.node, event.en.time, event.en.kind)
             == (other.en.node, other.en.time, other.en.kind)
             && actions != others;
+
     let (actual, kept) = if !is_comparable {
         return Some(RuleEffect::new(sentence(player, &event, &[]), prevented_by(rule)));
     } else if actions != others {
@@ -390,6 +394,7 @@ fn sentence(player: &dyn Player, event: &Event, others: &[NodeAction]) -> Locali
     let reacts_otherwise = event.en.kind == EventCategory::Request
         && !others.is_empty()
         && phrase(&actions, others).is_some();
+
     let outside = match (event.en.kind, event.en.node) {
         (EventCategory::Request, Some(node)) => request_sentence(player, node, event.en.index),
         _ => event.en.fault.and_then(|_| fault_sentence(player, event.en.index)),
@@ -399,6 +404,7 @@ fn sentence(player: &dyn Player, event: &Event, others: &[NodeAction]) -> Locali
     {
         return words::sentence(&outside);
     }
+
     let Some(node) = event.en.node else {
         return words::sentence(&LocalizedText::new(&event.en.text, &event.zh.text));
     };
@@ -409,6 +415,7 @@ fn sentence(player: &dyn Player, event: &Event, others: &[NodeAction]) -> Locali
             EventCategory::Synced => LocalizedText::new("finishes a disk write", "完成磁盘写入"),
             _ => LocalizedText::new("continues", "继续运行"),
         });
+
     match event.en.message.and_then(|id| player.message(id)) {
         Some(message) => {
             let from = name(player.cluster(), message.name.from);

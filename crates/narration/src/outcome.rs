@@ -163,6 +163,7 @@ impl Run<'_> {
     fn waiting(&self) -> Option<Outcome> {
         let Run { player, state, end } = *self;
         let waiting = waiting_requests(player, state.at.applied);
+
         // Within a timeout, the answer may still be on its way.
         let is_overdue = self.now() > end.activity.last_progress + end.activity.timeout_us;
         let is_in_vain = end.state == EndState::Stuck
@@ -174,6 +175,7 @@ impl Run<'_> {
         if !is_in_vain {
             return None;
         }
+
         let (requests, of_paused): (Vec<Request>, Vec<_>) =
             waiting.into_iter().partition(|request| state.is_running(request.node));
         let has_request = |node: &NodeId| {
@@ -183,6 +185,7 @@ impl Run<'_> {
         };
         let (unanswered, paused): (Vec<NodeId>, Vec<NodeId>) =
             state.nodes().filter(has_request).partition(|node| state.is_running(*node));
+
         if !state.blocked.is_empty() {
             self.blocked()
         } else if let Some(first) = requests.first() {

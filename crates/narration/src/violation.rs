@@ -94,6 +94,7 @@ pub fn explain(
 ) -> Option<ViolationStory> {
     let cluster = player.cluster();
     let kind = |violation: &ViolationView| cluster.properties[violation.property].property;
+
     let en = player.violations(Lang::En);
     let wanted = en.iter().position(|violation| Some(kind(violation)) == subject);
     let safety = en.iter().enumerate();
@@ -101,11 +102,13 @@ pub fn explain(
     let first = safety.min_by_key(|(_, violation)| violation.event).map(|(index, _)| index);
     let stall = en.iter().position(|violation| kind(violation).kind == PropertyKind::Liveness);
     let stall = if compared.original.is_some() { stall } else { None };
+
     let chosen = wanted.or(first).or(stall)?;
     let en = &en[chosen];
     // A counterexample ends at its last step, however long it takes to count as a stall.
     let time = if wanted.is_some() { time_of(player, en.event + 1) } else { en.at };
     let moment = Moment { applied: en.event + 1, time };
+
     // An observer may point to a fault, but only a rerun shows whether that matters.
     let is_fault = |event: u32| player.outline(event).is_some_and(|it| it.is_fault);
     let mut events = with_causes(player, en);
@@ -114,6 +117,7 @@ pub fn explain(
     events.dedup();
     events.drain(..events.len().saturating_sub(FINDINGS_MAX));
     events.push(en.event);
+
     let step =
         |event| Some(ReasonStep::new(player, event, text_of_event(player, highlights, event)?));
     Some(ViolationStory {

@@ -97,12 +97,14 @@ fn part(
         },
         mapping: ScriptMapping::default(),
     };
+
     let (own, kept) = (&mut part.scenario, &mut part.mapping);
     own.network
         .links
         .retain(|ends, config| validate::exception(*ends, config, names.len()).is_ok());
     own.requests.clear();
     own.faults.clear();
+
     let accepts = (info.accepts)(&own.params);
     for (position, request) in whole.requests.iter().enumerate() {
         match validate::request(&accepts, request, names.len()) {
@@ -110,6 +112,7 @@ fn part(
             Err(_) => kept.requests_left_out.push(position),
         }
     }
+
     let cluster = Numbering::new(names.len(), &whole.faults);
     for (position, timed) in whole.faults.iter().enumerate() {
         match in_cluster(timed, numbering, &cluster) {

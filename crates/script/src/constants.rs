@@ -48,6 +48,7 @@ pub fn with_constants(
 ) -> Result<String, ScriptError> {
     let before: Program = read_with::<ScriptError>(text, compute)?;
     let known = constants(text);
+
     let mut changes: Vec<(&Constant, String)> = Vec::new();
     for (name, value) in values {
         let constant = known.iter().find(|constant| constant.name == *name);
@@ -59,11 +60,13 @@ pub fn with_constants(
         };
         changes.push((constant, written));
     }
+
     let mut changed = text.to_string();
     for constant in known.iter().rev() {
         let Some((_, value)) = changes.iter().find(|(one, _)| *one == constant) else { continue };
         replace_value(&mut changed, constant, value);
     }
+
     let after: Program = read_with(&changed, compute).map_err(|error: ScriptError| {
         let settings = changes.iter().map(|(one, value)| format!("{} = {value}", one.name));
         let (settings, line) = (settings.collect::<Vec<_>>().join(", "), error.line(&changed));

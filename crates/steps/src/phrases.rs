@@ -36,11 +36,13 @@ pub fn phrases(whole: &ValidScenario) -> Result<Vec<Phrase>, ScenarioError> {
     let setup = catalog::setup_of(&part.scenario)?;
     let cluster = setup.protocol.cluster();
     let requests = Requests::new(whole.protocol, &setup.protocol, &cluster);
+
     let mut phrases = Vec::new();
     for it in &part.scenario.requests {
         let line = format!("{}: {}", setup.name(it.node), requests.write(it.node, it.word));
         phrases.push(Phrase { inputs: vec![Input::Request(it.clone())], line, is_idle: false });
     }
+
     let mut sim = unhashed_simulation(&setup);
     let mut named = BTreeSet::new();
     let mut index = 0;

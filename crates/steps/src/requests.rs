@@ -227,6 +227,7 @@ impl<'a> Requests<'a> {
             "{name} 没有“{phrase}”这个请求。"
         ));
         let examples = self.examples(node);
+
         let takes = |id: &&NodeId| match word {
             Some(word) => self.takes(**id, word),
             None => examples.is_empty(),
@@ -238,6 +239,7 @@ impl<'a> Requests<'a> {
         if let Some(meant) = self.respelled(node, phrase, names) {
             return error.suggesting(&meant);
         }
+
         let list = LocalizedText::new(examples.join("”, “"), examples.join("”“"));
         let error = match examples.is_empty() {
             true => error,
@@ -247,6 +249,7 @@ impl<'a> Requests<'a> {
                 list
             )),
         };
+
         let error = self.allowed(node, phrase.text).into_iter().fold(error, Diagnostic::and);
         match words(phrase.text).all(|it| RequestText::new(&it.to_ascii_lowercase()).is_some()) {
             true => error,

@@ -59,6 +59,7 @@ pub fn vocabulary(scenario: &ValidScenario) -> Result<Vocabulary, ScenarioError>
     // A player knows properties that the protocol does not.
     let (protocol, player) = (catalog::setup_of(&bare)?.protocol, catalog::play(&bare)?);
     let cluster = player.cluster();
+
     let phrases = Requests::new(scenario.protocol, &protocol, cluster);
     let mut requests: Vec<Request> = Vec::new();
     for node in &cluster.nodes {
@@ -70,11 +71,14 @@ pub fn vocabulary(scenario: &ValidScenario) -> Result<Vocabulary, ScenarioError>
             }
         }
     }
+
     let term = |name: &str, text: StaticText| Term { name: name.into(), meaning: text.into() };
     let meaning = |text| name_and_meaning(text).1.unwrap_or_default();
     let explained = |text: StaticText| StaticText::new(meaning(text.en), meaning(text.zh));
+
     let mut nodes = Vec::from_iter(cluster.nodes.iter().map(|node| term(&node.name, node.role)));
     add_names(&scenario.names, &mut nodes, &mut requests);
+
     Ok(Vocabulary {
         nodes,
         settings: settings(scenario, &cluster.params),

@@ -58,10 +58,12 @@ fn main() -> ExitCode {
     {
         return splitbrain_runner::supervise(node);
     }
+
     let command = match args::parse(arguments) {
         Ok(command) => command,
         Err(status) => return status,
     };
+
     // `check` has them among the warnings of its report.
     if !matches!(command, Command::Check(_)) {
         warnings::print(&repeats::OF_PROGRAM);
@@ -70,10 +72,12 @@ fn main() -> ExitCode {
     if matches!(command, Command::Run(_) | Command::Export(_) | Command::Render(_)) {
         memory::refuse_beyond_limit(error_status, String::new());
     }
+
     let mut out = Output::new(command.has_verdict());
     let result = dispatch(command, &mut out);
     // What was printed comes before the error, if there is one.
     let flushed = out.flush();
+
     match result.and_then(|outcome| Ok(flushed.map(|()| outcome)?)) {
         Ok(outcome) => outcome.into(),
         Err(CliError::BrokenPipe) => ExitCode::SUCCESS,

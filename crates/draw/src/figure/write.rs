@@ -65,9 +65,11 @@ impl Writer<'_> {
         if only_for_hands || tag.tag() == "table" {
             return;
         }
+
         let mut scope = Cow::Borrowed(scope);
         self.path.push(Element { tag: tag.tag().to_string(), classes });
         let styles = self.sheet.attributes(&self.path, &mut scope);
+
         let grouped = matches!(tag.tag(), "svg" | "div");
         let name = if grouped { "g" } else { tag.tag() };
         self.text.push_str(&format!("<{name}"));
@@ -81,6 +83,7 @@ impl Writer<'_> {
         for (name, value) in kept.copied().chain(styles) {
             self.text.push_str(&format!(" {name}=\"{}\"", escaped(value)));
         }
+
         let start = self.text.len();
         self.text.push('>');
         if let Some(children) = tag.children() {

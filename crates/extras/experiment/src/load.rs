@@ -107,11 +107,13 @@ impl Clients {
         let info = validate::well_formed(scenario, protocols.infos())?;
         let protocol = protocols.make(scenario)?;
         let cluster = &protocol.cluster();
+
         let forms = protocol.script().map(|script| script.forms_by_node()).unwrap_or_default();
         let accepts = (info.accepts)(&scenario.params);
         let script = &protocols.script(scenario).map(|script| script.text).unwrap_or_default();
         let asked = &scenario.requests;
         let role = |node: NodeId| cluster.nodes[node.index()].role.en;
+
         let found = cluster.askable.iter().filter_map(|&node| {
             let takes =
                 |text: &str| RequestText::new(text).is_some_and(|it| accepts(node, it).is_ok());
@@ -133,6 +135,7 @@ impl Clients {
                 .then_some((node, requests))
         });
         let mut clients: Vec<(NodeId, Requests)> = found.collect();
+
         // Other nodes of a script may take an operator's requests.
         let mut prefer = |is_client: &dyn Fn(&(NodeId, Requests)) -> bool| {
             if clients.iter().any(is_client) {

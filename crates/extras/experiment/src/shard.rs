@@ -128,12 +128,14 @@ pub fn merge(
     let (first, count) =
         shards.first().map_or((String::new(), 1), |(name, it)| (name.clone(), it.shard.count));
     let mut files: Vec<Option<String>> = vec![None; count as usize];
+
     let mut table = Table::new(experiment.grid().clone(), experiment.scenario.seed);
     // Another version's shards are accepted together, if this engine can open their runs.
     let epoch = experiment.epoch();
     let engine = format!("(engine {epoch})");
     let needed = experiment.needed_measures();
     let is_mixed = shards.iter().any(|(_, it)| it.version != shards[0].1.version);
+
     for (file, ShardFile { shard, version: found, link, rows }) in shards {
         if (is_mixed && found != version(epoch)) || !found.ends_with(&engine) {
             return Err(MergeError::OtherVersion { file, found });
@@ -168,6 +170,7 @@ pub fn merge(
             table.accept(&Batch { setting, seeds: seeds.clone() }, rows);
         }
     }
+
     let indices: Vec<u32> =
         (1..=count).filter(|index| files[*index as usize - 1].is_none()).collect();
     if indices.is_empty() { Ok(table) } else { Err(MergeError::Missing { indices, count }) }

@@ -54,17 +54,21 @@ impl ValidExperiment {
     ) -> Result<ValidExperiment, ExperimentError> {
         let infos = protocols.infos();
         validate::well_formed(&experiment.scenario, infos)?;
+
         experiment.scenario = without_own_story(experiment.scenario, infos);
         experiment.aimed.sort_by_key(|timed| timed.at);
         let measures_majority = measures_of(&experiment).any(|it| it == Measure::Majority);
         experiment.keeps_majority &= measures_majority;
         experiment.ties_spread &= !tied::varies(&experiment, tied::SPREAD);
+
         check_values(&experiment)?;
         check_deadline(&experiment)?;
+
         let parts = parts(&experiment, protocols)?;
         let variables = parts.iter().map(|part| vary::variables(&part.scenario, protocols));
         let variables = variables.collect::<Result<Vec<_>, _>>()?;
         let grid = grid(&experiment, &parts, &variables, infos)?;
+
         let template = |mut scenario, aimed| {
             let ties_spread = experiment.ties_spread
                 && tied::tie_spread(&mut scenario, &experiment.scenario, infos)?;
@@ -80,6 +84,7 @@ impl ValidExperiment {
             });
             templates.push(template.map_err(|error| in_setting(error, &grid, setting))?);
         }
+
         for measure in experiment.goal.iter().flat_map(|goal| goal.measures()) {
             check_measure("goal", measure, &grid, &templates)?;
         }
@@ -89,10 +94,12 @@ impl ValidExperiment {
         if experiment.goal.is_some() {
             templates.push(template(parts[0].scenario.clone(), experiment.aimed.clone())?);
         }
+
         let mut notes = notes::of_sides(&grid, &parts, &variables);
         notes.extend(notes::of_settings(&experiment, &grid, &templates, protocols));
         let fixed = (0..parts.len()).map(|it| fixed::of_side(it, side(it), &grid, &templates));
         let fixed = fixed.collect();
+
         let link = link::sealed(
             &experiment,
             &template::payload(&experiment, experiment.scenario.clone(), infos)?,
@@ -100,6 +107,7 @@ impl ValidExperiment {
         Limit::SCENARIO_BYTES.check(link.len() as u64)?;
         let own_requests = own_requests(&experiment, &parts, infos)?;
         let infos = infos.to_vec();
+
         Ok(ValidExperiment(Arc::new(Checked {
             experiment,
             own_requests,
@@ -313,11 +321,13 @@ fn check_deadline(experiment: &Experiment) -> Result<(), ExperimentError> {
 fn check_values(experiment: &Experiment) -> Result<(), ExperimentError> {
     let Experiment { scenario, runs, vary, load, chaos, goal, .. } = experiment;
     let error = |key, en: &str, zh: &str| Err(ExperimentError::new(key, en, zh));
+
     if *runs == 0 {
         return error("runs", "an experiment needs at least one run", "实验至少要运行一次");
     }
     Limit::RUNS.check((*runs).into())?;
     Limit::SEED.check(scenario.seed)?;
+
     Limit::AXES.check(vary.len() as u64)?;
     let mut settings = comparison::count(scenario) as u64;
     for vary in vary {
@@ -334,8 +344,10 @@ fn check_values(experiment: &Experiment) -> Result<(), ExperimentError> {
             return error("goal", en, "目标需要可供选择的配置；请用“vary”给出至少两个取值");
         }
     }
+
     Limit::SETTINGS.check(settings)?;
     Limit::TOTAL_RUNS.check(settings * u64::from(*runs))?;
+
     if load.is_some_and(|load| load.every_ms == 0 || load.writes_percent > 100) {
         let en = "a load needs an interval of at least 1 ms, and at most 100% writes";
         return error("load", en, "负载的间隔至少为 1 毫秒，写入比例至多为 100%");
@@ -375,6 +387,7 @@ fn grid(
             format!("“{key}”在“vary”中重复"),
         ));
     }
+
     let is_varied = |key: &str| axes.iter().any(|axis| axis.key == key);
     let mut sides: Vec<String> = Vec::new();
     for Part { scenario, .. } in parts {
@@ -397,6 +410,7 @@ fn grid(
             label
         });
     }
+
     Ok(Grid::new(sides, axes))
 }
 

@@ -153,10 +153,12 @@ impl CountLog {
             let open = OpenCount { node, count, begun: at.event, changed: at, reply_kind, setback };
             self.open.splice(index..known.map_or(index, |it| it + 1), [open]);
         }
+
         let open = &mut self.open[index];
         if open.count.is_met() {
             return;
         }
+
         if open.count != count {
             (open.count, open.changed) = (count, at);
             if !is_new {

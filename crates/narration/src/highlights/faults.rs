@@ -37,6 +37,7 @@ impl Highlights {
         if let Some(previous) = previous_loss(player, at.event) {
             return self.add_repeated_loss(player, previous);
         }
+
         let is_alike = |outcome: &&FaultOutcome| {
             outcome.at == last.at
                 && outcome.event.is_some_and(|event| previous_loss(player, event).is_none())
@@ -47,11 +48,13 @@ impl Highlights {
         if alike.iter().any(|outcome| outcome.event > last.event) {
             return;
         }
+
         let mut first = alike.iter().filter_map(|outcome| outcome.event).min().unwrap_or(at.event);
         let mut faults: Vec<&Fault> = alike.iter().map(|outcome| &outcome.fault).collect();
         if faults.is_empty() {
             faults.push(&last.fault);
         }
+
         let is_own = self.authored.as_ref().is_some_and(|authored| {
             let is_known =
                 |fault| authored.iter().any(|known| known.at == last.at && known.fault == fault);
@@ -70,6 +73,7 @@ impl Highlights {
             faults.retain(|fault| share_highlight(fault, &last.fault));
         }
         let Titles(own, plain) = titles(player, &faults, at);
+
         let before = Connectivity::at(player, Moment { applied: first, time: at.time });
         let after = Connectivity::at(player, Moment { applied: at.event + 1, time: at.time });
         let loses_quorum = before.has_quorum() && !after.has_quorum();
@@ -90,14 +94,17 @@ impl Highlights {
                 self.suspects.extend(text.map(|text| Suspect { faults, text }));
             }
         }
+
         let is_twin = matches!(last.fault, Fault::Twin { .. });
         let change = if is_twin { None } else { after.change_from(player, &before) };
         let detail = change.unwrap_or_else(|| effect(player, &faults, at));
+
         let topic = topic(&faults, plain.clone());
         let mut highlight = Highlight::new(at, rank, if is_own { own } else { plain }, detail);
         if loses_quorum || player.event_details(at.event).is_torn {
             highlight.effect = highlight.detail.clone();
         }
+
         if let Some(remark) = player.script().and_then(|script| script.fault_remark(at.event)) {
             highlight.effect = remark.clone();
             let sentences = [highlight.sentences(), vec![remark.clone()]].concat();
@@ -250,6 +257,7 @@ impl Connectivity {
         if self.sizes() == before.sizes() {
             return None;
         }
+
         let quorum = if is_majority {
             localized!("majority", "多数派")
         } else {
@@ -258,6 +266,7 @@ impl Connectivity {
         let voters = self.voters;
         let running: usize = self.groups.iter().map(|group| group.running).sum();
         let is = if running == 1 { "is" } else { "are" };
+
         let able: Vec<&Group> = self.with_quorum().collect();
         Some(match able.as_slice() {
             [] if self.is_split => localized!("No group has a {}", "没有哪一组达到{}", quorum),

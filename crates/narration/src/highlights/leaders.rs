@@ -25,8 +25,10 @@ impl Highlights {
         let (earlier, later) = spans.split_at(spans.partition_point(|span| span.from < at));
         let leads = |span: &&RoleSpan| span.role.style.has_crown();
         let Some(span) = later.first().filter(|span| span.from == at).filter(leads) else { return };
+
         let had_leader = self.had_leader;
         self.had_leader |= span.role.style == RoleStyle::Leader;
+
         let before = earlier.iter().rfind(|other| other.node == span.node);
         // A node may lead from its start, and again after a restart.
         let keeps_role = before.filter(leads).is_some_and(|old| {
@@ -38,6 +40,7 @@ impl Highlights {
         if cause == EventCategory::Start || before.is_none() || keeps_role || is_remarked {
             return;
         }
+
         let rivals = earlier.iter().filter(leads).filter(|other| {
             other.role.name == span.role.name && other.to.is_none_or(|to| to.event > at.event)
         });
@@ -47,6 +50,7 @@ impl Highlights {
         let is_elected = is_term && before.is_some_and(|it| it.role.style == RoleStyle::Candidate);
         let predecessor =
             if had_leader { earlier.iter().rfind(leads).map(|it| it.node) } else { None };
+
         // A coordinator that starts another ballot has not been replaced, and its note says so.
         if player.clients().kind() == Clients::Transactors && predecessor == Some(span.node) {
             return;
@@ -69,6 +73,7 @@ impl Highlights {
             .nodes
             .get(span.node.index())
             .is_some_and(|node| !node.role.en.eq_ignore_ascii_case(span.role.name.en));
+
         let role = match noun(cluster, span.role) {
             Some(role) if is_renamed => role,
             _ if span.role.style.is_client() => localized!("lock holder", "锁持有者"),
@@ -80,6 +85,7 @@ impl Highlights {
             let number = term.number;
             localized!("{} {number}", "{} {number}", word)
         });
+
         let lead = match predecessor {
             None => localized!("{who} becomes the {}", "{who} 成为{}", role),
             Some(node) if node == span.node => {
@@ -99,6 +105,7 @@ impl Highlights {
             }
             None => (lead.clone(), LocalizedText::default(), LocalizedText::default()),
         };
+
         let mut still = LocalizedText::default();
         if !rivals.is_empty() {
             let verb = if rivals.len() == 1 { "has" } else { "have" };
@@ -107,6 +114,7 @@ impl Highlights {
         }
         let sentences = [lead, how, still];
         let note = Some(sentences.to_vec());
+
         if !self.suspects.is_empty() {
             let suspects = std::mem::take(&mut self.suspects);
             self.undated.push(Takeover { at: span.from, suspects, sentences });

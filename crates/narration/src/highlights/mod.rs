@@ -291,6 +291,7 @@ impl Highlights {
         let delayed = fault_effects::delayed_messages(player, &faults);
         let operations = clients::operations_in(player, events.clone());
         let violations = violations(player);
+
         for event in events {
             let Some(outline) = player.outline(event) else { break };
             let at = At { event, time: outline.time };
@@ -341,6 +342,7 @@ impl Highlights {
         let who = name(player.cluster(), node);
         let is_timer = matches!(cause, EventCategory::Timer | EventCategory::Request);
         let is_timeout = remark.kind == RemarkKind::Campaign && is_timer;
+
         let rank = match remark.kind {
             RemarkKind::Lock => Rank::Leader,
             RemarkKind::Loss => Rank::Loss,
@@ -359,6 +361,7 @@ impl Highlights {
         {
             text = localized!("hears from {sender} and {}", "收到 {sender} 的消息后{}", text);
         }
+
         let deed = if is_sentence { LocalizedText::default() } else { text.clone() };
         let (title, detail) = match (is_timeout, is_sentence) {
             (true, _) => (
@@ -369,6 +372,7 @@ impl Highlights {
             (false, false) => (localized!("{who} {}", "{who} {}", text), why),
         };
         let role = player.cluster().nodes.get(node.index()).map(|node| node.role.en);
+
         let is_first = rank >= Rank::Request && self.add_step(&(role, without_counters(&deed.en)));
         let node = if is_sentence { None } else { Some(node) };
         let highlight = Highlight::new(at, rank, title, detail);

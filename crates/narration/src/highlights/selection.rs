@@ -91,6 +91,7 @@ impl Highlights {
         let is_news = |it: &&Highlight| {
             it.at.event >= first && it.rank != Rank::Step && !self.is_before_its_loss(it)
         };
+
         let later = self.list[self.until(first).len()..].iter();
         let later = later.chain(self.reactions().iter().filter(is_news)).chain(counts);
         let later = later.filter(|highlight| {
@@ -99,12 +100,14 @@ impl Highlights {
                 || (Rank::Edit..=Rank::Fault).contains(&highlight.rank)
         });
         let mut later: Vec<&Highlight> = later.collect();
+
         // With faults, there is more to tell than the arrows show.
         if self.list.iter().any(|it| matches!(it.rank, Rank::Edit | Rank::QuorumLost | Rank::Fault))
         {
             later.retain(|highlight| !highlight.is_arrow);
         }
         sort_by_number(&mut later, |highlight| highlight.at.event.into());
+
         let mut notes: Vec<Draft> = Vec::new();
         let mut passage: Vec<&[&Highlight]> = Vec::new();
         for event in later.chunk_by(|highlight, next| highlight.at.event == next.at.event) {

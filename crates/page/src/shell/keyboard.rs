@@ -61,27 +61,32 @@ pub fn message_for(model: &Model, press: &Press) -> Option<Msg> {
     if press.key == "Escape" {
         return escape_key(model);
     }
+
     // Characters typed before the search field has the focus belong to the query.
     let is_letter = press.key.chars().count() == 1 && press.modifier == Modifier::None;
     if model.search.is_awaited && is_letter && press.on != Focus::Field {
         let text = format!("{}{}", model.search.query, press.key);
         return Some(Msg::Search(SearchMsg::Typed { text }));
     }
+
     let is_busy = model.dialog.is_some() || model.notices.problem.is_some();
     if press.on == Focus::Field || is_busy || model.story.writing.is_some() {
         return None;
     }
+
     match press.modifier {
         Modifier::None => {}
         Modifier::Command => return undo_key(model, press),
         Modifier::Alt => return None,
     }
+
     if !model.settings.keys_on {
         return None;
     }
     if press.key == "/" && !model.options.embed {
         return Some(Msg::Search(SearchMsg::Asked));
     }
+
     match model.place {
         Place::Gallery | Place::Code | Place::Servers => return None,
         Place::History => return history_key(press),

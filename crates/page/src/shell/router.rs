@@ -33,6 +33,7 @@ pub fn update(model: &mut Model, msg: Msg) -> Vec<Cmd> {
     if msg.is_navigation() {
         model.notices.begin_navigation();
     }
+
     // The front page keeps its tool, and the tool for weights its sliders in Details.
     let keeps_tool = model.place != Place::Run || model.selection.tool == Tool::Weight;
     // A side that is being picked ends when the run plays on.
@@ -40,9 +41,11 @@ pub fn update(model: &mut Model, msg: Msg) -> Vec<Cmd> {
     if !keeps_tool && (msg.puts_tool_away() || has_left_side) {
         model.selection.put_tool_away();
     }
+
     let playback = &mut model.playback;
     playback.stops_at_note &= playback.playing;
     playback.is_held = !playback.playing && (playback.is_held || msg.steers_playback());
+
     // Keep the panel open after a ring request, because a weight's slider is still in use.
     if model.generation != generation && !matches!(msg, Msg::Ring(RingMsg::RequestMade { .. })) {
         panels::update::after_edit(model);
@@ -50,11 +53,13 @@ pub fn update(model: &mut Model, msg: Msg) -> Vec<Cmd> {
     if let Some(viewing) = VIEWING.get() {
         (viewing.check_provenance)(model);
     }
+
     let mut cmds = outcome.unwrap_or_else(|file| {
         model.notices.is_waiting = true;
         model.notices.has_awaited_editing |= file == EDITING.file;
         vec![Cmd::Fetch { file, then: Box::new(msg) }]
     });
+
     // A written text gets the edit, and then decides what runs.
     if model.generation != generation && model.text.edited_run.is_some() {
         cmds.extend(update(model, TextMsg::Due.into()));

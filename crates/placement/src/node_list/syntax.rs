@@ -91,6 +91,7 @@ impl Header {
         let [port, weight, rack] =
             [&PORT_COLUMNS[..], &WEIGHT_COLUMNS, &RACK_COLUMNS].map(|it| column(&self.names, it));
         let is_used = |at: &usize| [Some(self.host), port, weight, rack].contains(&Some(*at));
+
         let row = |line: u32, text: &str| {
             let cells = cells(text, self.separator);
             if cells.iter().all(String::is_empty) {
@@ -117,10 +118,12 @@ impl Header {
             };
             node(line, &name, cell(weight), cell(rack)).map(Server::unnamed).map(Some)
         };
+
         let mut nodes = Vec::new();
         for &(line, text) in rows {
             nodes.extend(row(line, text).map_err(|problem| NodeListError { line, problem })?);
         }
+
         let names = |used: bool| {
             let columns = (0..self.names.len()).filter(|at| is_used(at) == used);
             columns.map(|at| self.names[at].clone()).collect()

@@ -61,9 +61,11 @@ pub fn titles(player: &dyn Player, faults: &[&Fault], at: At) -> Titles {
     if let Some([own, plain]) = byzantine::titles(player, faults[0], at) {
         return Titles(own, plain);
     }
+
     let who = targets(player, faults);
     let one = faults.len() == 1;
     let (s, es, is) = if one { ("s", "es", "is") } else { ("", "", "are") };
+
     let roles = player.roles(Moment { applied: at.event, time: at.time });
     let sole_target = if one { target(faults[0]) } else { None };
     let role = sole_target.and_then(|node| roles.get(node.index()).copied());
@@ -71,6 +73,7 @@ pub fn titles(player: &dyn Player, faults: &[&Fault], at: At) -> Titles {
     let term = |role: &NodeRole| role.term.map(|term| term.number);
     let newest = roles.iter().filter(|role| role.style.has_crown()).filter_map(term).max();
     let role = role.filter(|role| role.style.has_crown() && term(role) == newest);
+
     let (object, subject) = match role.and_then(|role| noun(player.cluster(), role)) {
         Some(role) => (
             localized!("{0}, the {1}", "{1} {0}", who, role),
@@ -78,6 +81,7 @@ pub fn titles(player: &dyn Player, faults: &[&Fault], at: At) -> Titles {
         ),
         None => (localized!("{}", " {}", who), who.clone()),
     };
+
     if one && let Some(unsent) = unsent_by(player, at.event).first() {
         let kind = kind_name(player, unsent);
         // The sentence goes on after the role, which then needs its second comma.
@@ -230,6 +234,7 @@ fn message_titles(player: &dyn Player, faults: &[&Fault], at: At) -> Titles {
     let cluster = player.cluster();
     let messages: Vec<MessageName> =
         faults.iter().filter_map(|fault| target_message(fault)).collect();
+
     let kinds = messages.iter().filter_map(|message| {
         let id = player.find_message(*message, Moment { applied: at.event, time: at.time })?;
         Some(cluster.message_kinds.get(usize::from(player.message(id)?.kind))?.name)
@@ -237,9 +242,11 @@ fn message_titles(player: &dyn Player, faults: &[&Fault], at: At) -> Titles {
     let mut kinds: Vec<&str> = kinds.collect();
     kinds.sort_unstable();
     kinds.dedup();
+
     let mut to: Vec<NodeId> = messages.iter().map(|message| message.to).collect();
     to.sort_unstable();
     to.dedup();
+
     let from = name(cluster, messages[0].from);
     let kind = kinds.join("/");
     let what = localized!("{from}’s {kind} to {}", "{from} 发给 {} 的 {kind}", names(cluster, &to));

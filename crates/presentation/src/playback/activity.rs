@@ -50,23 +50,27 @@ impl<P: ProtocolView> Playback<P> {
         let trace = self.run.trace();
         let last_input = self.last_input();
         let changed = trace.goals.last().map_or(Time::ZERO, |(_, time, _)| *time).max(last_input);
+
         let is_busy_script =
             self.protocol().hooks().is_some_and(|hooks| !self.runs_in_background(hooks));
         let timeout_us = self.timeout_us();
         // A script without a goal does not say what progress is, so any new state may be some.
         let is_unjudged =
             is_busy_script && run.goal() == Goal::Idle && !self.has_recurred(changed, timeout_us);
+
         let answered = self.last_time(last_input, &|index, event| {
             event.answers || is_unjudged || self.cost_tracker.lanes.is_answer(index)
         });
         let livelock = self.livelock_since(answered, timeout_us);
         let last_progress = livelock.unwrap_or(answered.max(changed));
+
         let found = trace.observations.last().map_or(Time::ZERO, |(event, _)| trace.time(*event));
         // A script may count silent timeouts before it acts.
         let last_traffic = self
             .last_time(last_progress.max(found), &|_, event| is_busy_script || self.is_news(event));
         let endless = SimulationConfig { until: Time(u64::MAX), ..run.setup().clone() };
         let is_waiting = run.goal() == Goal::Possible;
+
         Activity {
             last_input,
             last_progress,

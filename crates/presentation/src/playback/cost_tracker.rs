@@ -121,6 +121,7 @@ impl<P: ProtocolView> CostTracker<P> {
     /// Rolls the tracker back to the last event of `run`, after an edit has truncated the run.
     pub(super) fn truncate(&mut self, run: &Run<P>) {
         let count = run.event_count();
+
         self.works.truncate(self.works.partition_point(|work| work.begun < count));
         for work in &mut self.works {
             work.answered = work.answered.filter(|event| *event < count);
@@ -128,8 +129,10 @@ impl<P: ProtocolView> CostTracker<P> {
         }
         let works = self.works.len() as u32;
         self.names.retain(|_, work| *work < works);
+
         let messages = run.trace().messages.len() as MessageId;
         self.sent.truncate(self.sent.partition_point(|(message, _)| *message < messages));
+
         self.records.truncate(self.records.partition_point(|record| record.begun < count));
         self.unsettled.iter_mut().for_each(Vec::clear);
         for (record, position) in self.records.iter_mut().zip(0..) {
@@ -141,6 +144,7 @@ impl<P: ProtocolView> CostTracker<P> {
         self.synced.truncate(self.synced.partition_point(|(event, _)| *event < count));
         self.forced_syncs.truncate(self.forced_syncs.partition_point(|event| *event < count));
         self.asked.truncate(self.asked.partition_point(|(event, _)| *event < count));
+
         self.locks.truncate(count);
         self.blocks.truncate(count);
         self.lanes.truncate(run);
@@ -148,6 +152,7 @@ impl<P: ProtocolView> CostTracker<P> {
         self.roles.truncate(count);
         self.beliefs.iter_mut().for_each(|beliefs| beliefs.truncate(count));
         self.waits.truncate(count);
+
         for (latest, (id, node)) in self.latest.iter_mut().zip(run.latest().world().nodes()) {
             let written = || node.unsynced.as_ref().unwrap_or(&node.synced).clone();
             *latest = if run.latest().is_starting(id) { P::Durable::default() } else { written() };
@@ -178,6 +183,7 @@ impl<P: ProtocolView> CostTracker<P> {
                 self.work(protocol.cost_view().work(Attribution::Message(&sent.message)), index);
             self.sent.extend(work.map(|work| (sent.id, work)));
         }
+
         let Some(node) = event.kind.node() else { return };
         if let EventKind::Synced { forced: true, .. } = event.kind {
             self.forced_syncs.push(index);
@@ -189,6 +195,7 @@ impl<P: ProtocolView> CostTracker<P> {
             self.latest[node.index()] = self.latest[original.index()].clone();
         }
         self.watch_disk(event.kind.category(), sim, node, index);
+
         for effect in &event.effects {
             match effect {
                 Effect::Persist(record) => self.write(protocol, node, record, true, index),
@@ -210,9 +217,11 @@ impl<P: ProtocolView> CostTracker<P> {
                 _ => {}
             }
         }
+
         let now = At { event: index, time: sim.now() };
         let steps = self.lanes.watch(protocol, event, sim, node, index);
         self.ledger.watch(protocol, event, (node, now), steps.as_deref());
+
         let at = sim.world().node(node);
         let me = sim.world().original(node);
         let role = at.state.as_ref().and_then(|state| protocol.node_role(me, state));
@@ -222,6 +231,7 @@ impl<P: ProtocolView> CostTracker<P> {
         {
             beliefs.watch(protocol.membership_view(), node, at.state.as_ref(), index);
         }
+
         let locks = protocol.cost_view().locks(me, at.state.as_ref(), &at.synced);
         if !locks.is_empty() || self.locks.is_any_held() {
             let locks = locks.into_iter().map(|lock| (node, lock.key, lock.holder)).collect();
@@ -312,6 +322,7 @@ impl<P: ProtocolView> CostTracker<P> {
         let trace = run.trace();
         let begun = self.works.iter().take_while(|work| work.begun < applied);
         let (messages, nodes) = self.count_messages(run, applied, kinds);
+
         let mut costs = Costs {
             messages,
             nodes,
@@ -320,16 +331,19 @@ impl<P: ProtocolView> CostTracker<P> {
                 .collect(),
             ..Costs::default()
         };
+
         let sent_by = |message: MessageId| trace.messages[message as usize].sent_by;
         for (_, work) in self.sent.iter().take_while(|(message, _)| sent_by(*message) < applied) {
             costs.works[*work as usize].messages += 1;
         }
+
         for record in self.records.iter().take_while(|record| record.begun < applied) {
             costs.nodes[record.node.index()].writes.add(record.is_forced);
             if let Some(work) = record.work.get() {
                 costs.works[work as usize].writes.add(record.is_forced);
             }
         }
+
         for held in &self.locks.list {
             let (from, to) = held.times(trace);
             if from > now {

@@ -96,8 +96,10 @@ impl LaneLog {
             }
             None => drop(self.sessions.remove(&client)),
         }
+
         let session = self.starts.iter().rposition(|(_, started)| *started == client);
         let session = session.unwrap_or_default() as u32;
+
         for step in &steps {
             match *step {
                 SessionStep::Begun(access) => {
@@ -138,27 +140,32 @@ impl LaneLog {
     ) {
         let at = sim.world().node(node);
         let stamp = at.state.as_ref().and_then(|state| protocol.log_view().holding_stamp(state));
+
         while self.stamps.len() <= node.index() {
             self.stamps.push(None);
         }
         if std::mem::replace(&mut self.stamps[node.index()], stamp) == stamp && stamp.is_some() {
             return;
         }
+
         let holding = protocol.holding(sim.world().original(node), at.state.as_ref(), &at.synced);
         let open = self.open.get(&node).copied();
         let held = &mut self.lanes.held;
+
         let now = sim.now();
         let clock = sim.runtime(node).clock;
         let expires = holding.as_ref().and_then(|holding| {
             let left_us = holding.until_clock_us?.saturating_sub(clock.reading_us(now));
             Some(clock.time_at_reading(clock.monotonic_us(now).saturating_add(left_us)).max(now))
         });
+
         // A clock that jumps or changes its rate moves the end, and a new span begins.
         let span = open.map(|place| &held[place]);
         let has_same_end = span.and_then(|span| Some(span.expires?.max(now))) == expires;
         if has_same_end && span.map(|span| &span.holding) == holding.as_ref() {
             return;
         }
+
         let from = At { event, time: now };
         if let Some(place) = open {
             held[place].to = Some(from);
@@ -179,6 +186,7 @@ impl LaneLog {
     pub(super) fn truncate<P: ProtocolView>(&mut self, run: &Run<P>) {
         let count = run.event_count();
         let Lanes { operations, held, steps, .. } = &mut self.lanes;
+
         steps.truncate(steps.partition_point(|step| step.at.event < count));
         operations.truncate(operations.partition_point(|operation| operation.asked.event < count));
         for operation in operations.iter_mut() {
@@ -194,6 +202,7 @@ impl LaneLog {
             }
         }
         self.answers.truncate(self.answers.partition_point(|event| *event < count));
+
         held.truncate(held.partition_point(|span| span.from.event < count));
         self.open = LiteMap::new();
         self.stamps.clear();
@@ -203,6 +212,7 @@ impl LaneLog {
                 self.open.insert(span.node, place);
             }
         }
+
         self.starts.truncate(self.starts.partition_point(|(event, _)| *event < count));
         let protocol = &run.setup().protocol;
         let world = run.latest().world();

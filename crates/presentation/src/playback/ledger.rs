@@ -26,9 +26,11 @@ impl Ledger {
                 first.and_then(|it| protocol.cost_view().work(Attribution::Message(it))),
             );
         }
+
         if matches!(event.kind, EventKind::Crashed { .. } | EventKind::Refused { .. }) {
             while self.end(node, None, (at, false)) {}
         }
+
         let mut is_answered = false;
         for step in steps.unwrap_or_default() {
             if let SessionStep::Answered(access) = *step {
@@ -45,6 +47,7 @@ impl Ledger {
                 }
             }
         }
+
         let Some(steps) = steps else { return };
         if let Some(SessionStep::Begun(access)) = steps.last() {
             self.set_access(node, at, *access);

@@ -51,6 +51,7 @@ impl<P: ProtocolView> Playback<P> {
         log.end += 1;
         let record = &self.run.trace().events[event as usize];
         let Some(id) = record.node else { return };
+
         let known = log.memory(id.index(), event).cloned().unwrap_or_default();
         let is_crash = record.category == EventCategory::Crash;
         // A script has no counts, and its formulas cost steps.
@@ -58,6 +59,7 @@ impl<P: ProtocolView> Playback<P> {
             return;
         }
         let unsent = if is_crash { unsent_by(self, event) } else { Vec::new() };
+
         let memory = self.run.with_state_at(event + 1, |sim, before| {
             let (node, earlier) = (sim.world().node(id), before.node(id));
             if is_crash && earlier.is_up() {

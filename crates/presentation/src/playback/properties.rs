@@ -102,6 +102,7 @@ impl<P: ProtocolView> Playback<P> {
             has_leader: roles.any(|span| span.role.style.has_crown()),
             has_response: trace.events.iter().take(at.applied as usize).any(|event| event.answers),
         };
+
         let check = |view: &PropertyView| {
             let property = self.cluster.properties[view.index].property;
             let open = Check::NotChecked(StaticText::default());
@@ -132,6 +133,7 @@ impl<P: ProtocolView> Playback<P> {
                 (_, verdict) => Check::of_verdict(verdict),
             }
         };
+
         properties.iter().map(check).collect()
     }
 
@@ -254,6 +256,7 @@ impl<P: ProtocolView> Playback<P> {
         let (since, goal) = self.goal(at.applied);
         let known = at.time.min(self.run.known_until());
         let flaps_from = self.run.flapping().map(|event| self.run.trace().time(event));
+
         let verdict = match goal {
             _ if flaps_from.is_some_and(|from| known >= from) => Verdict::Stalled { since: known },
             Goal::Idle | Goal::Reached => Verdict::Holds,
@@ -264,10 +267,12 @@ impl<P: ProtocolView> Playback<P> {
             Goal::Possible if is_stall(&self.run, since, known) => Verdict::Stalled { since },
             Goal::Possible => Verdict::Waiting { since },
         };
+
         let world = self.run.with_state_at(at.applied, |sim, _| sim.world().clone());
         let ending = if goal == Goal::Reached { self.script_ending(&world, at) } else { None };
         let text =
             pick(ending.unwrap_or_else(|| self.protocol().goal_text(&world, goal, naming)), lang);
+
         let violation = self.stall(naming, lang);
         let mut blocked = self.blocks(&world, at);
         for BlockView { block, .. } in &mut blocked {
@@ -277,6 +282,7 @@ impl<P: ProtocolView> Playback<P> {
                 Naming::WithoutId => block.work.clear(),
             }
         }
+
         PropertyView {
             index,
             name: self.cluster.properties[index].text,

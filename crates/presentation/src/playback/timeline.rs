@@ -58,6 +58,7 @@ impl<P: ProtocolView> Playback<P> {
             is_torn: matches!(event.kind, EventKind::Crashed { torn: true, .. }),
             ..EventDetails::default()
         };
+
         for (_, note) in self.notes_on(index).iter().take(NOTES_MAX) {
             details.notes.push(self.note_label(note, self.naming()));
             details.marks.extend(self.protocol().script().and_then(|script| script.mark(note)));
@@ -65,6 +66,7 @@ impl<P: ProtocolView> Playback<P> {
         if let EventKind::Fired { timer, .. } = &event.kind {
             details.timer = Some(timer.to_string());
         }
+
         self.run.with_state_at(index + 1, |sim, before| {
             let world = sim.world();
             details.is_without_effect = self.protocol().script().is_some()

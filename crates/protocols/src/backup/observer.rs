@@ -78,6 +78,7 @@ impl Seen {
     ) {
         self.evidence.0.begin(world);
         let (changed, mut new) = (world.changed(), None);
+
         for node in backup.client_ids().filter(|node| changed.contains(&node.0)) {
             let workload = match world.node(node).state {
                 Some(State::Client(client)) => Some(&client.workload),
@@ -89,13 +90,16 @@ impl Seen {
         if new.is_some() {
             self.evidence.0.report(&DURABLE);
         }
+
         self.watch_answers(backup, world, found);
+
         // A log changes only with a forced write, a crash or a restart.
         let is_writing = changed.map(NodeId).any(|node| world.node(node).writing);
         let judged = self.judged.update(world).and_then(|(judged, changes)| {
             let previous = judged.take();
             if is_writing || changes.connectivity { None } else { previous }
         });
+
         // A monitor that has lost its disk may give one term to two servers.
         for id in backup.server_ids() {
             let leads = |it: &&Server| it.primary.is_some() && it.term == self.newest.0;

@@ -115,6 +115,7 @@ impl Server {
             self.questions.push(question);
             return;
         }
+
         let Some(primary) = &self.primary else {
             fx.note(Note::IsNoPrimary);
             let follow = self.follows.map(|primary| Message::Follow { term: self.term, primary });
@@ -123,6 +124,7 @@ impl Server {
         if !primary.has_lease(backup, fx) {
             return fx.note(Note::HasNoLease);
         }
+
         let needs = match access.action {
             Action::Read(_) if backup.reads == Reads::Primary => needs.max(primary.inherited),
             Action::Read(_) => needs,
@@ -137,6 +139,7 @@ impl Server {
                 known.map_or(self.length(), |place| place as u16 + 1)
             }
         };
+
         let is_same = |known: &Question| (known.client, known.operation) == (client, operation);
         if !self.questions.iter().any(is_same) {
             self.questions.push(Question { needs, ..question });

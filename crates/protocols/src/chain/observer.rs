@@ -68,6 +68,7 @@ impl Seen {
     ) {
         self.evidence.0.begin(world);
         let (changed, mut new) = (world.changed(), None);
+
         for node in protocol.client_ids().filter(|node| changed.contains(&node.0)) {
             let workload = match world.node(node).state {
                 Some(State::Client(client)) => Some(&client.workload),
@@ -77,12 +78,14 @@ impl Seen {
             new = self.acknowledged.look(node, workload);
         }
         let members = members(protocol, world);
+
         if new.is_some() {
             self.evidence.0.report(&DURABLE);
         }
         if members.iter().skip(1).any(|(_, server)| !server.history.is_empty()) {
             self.evidence.0.report(&PROPAGATION);
         }
+
         let lengths = members.iter().map(|(id, server)| (*id, server.history.len())).collect();
         let judged = self.judged.update(world).map(|(judged, _)| replace(judged, lengths));
         // A history only grows while its server stays a member.
@@ -92,6 +95,7 @@ impl Seen {
             };
             judged.len() == members.len() && judged.iter().zip(&members).all(has_grown)
         });
+
         for (id, server) in &members {
             let lost = match judged {
                 Some(_) => self.acknowledged.lost_if_new(new, &server.history),

@@ -20,14 +20,17 @@ impl Server {
         if chain.version <= self.chain.version || chain.version < self.version {
             return self.on_chain_again(protocol, chain, fx);
         }
+
         let old = std::mem::replace(&mut self.chain, chain.clone());
         self.version = chain.version;
         self.is_ready &= chain.contains(self.id);
         self.store(fx);
+
         if !chain.contains(self.id) {
             fx.note(Note::IsLeftOut);
             return self.report(protocol, fx);
         }
+
         if let Some(predecessor) = chain.predecessor(self.id) {
             if old.predecessor(self.id) != Some(predecessor) {
                 self.meet_predecessor(protocol, fx);
@@ -35,6 +38,7 @@ impl Server {
         } else if old.predecessor(self.id).is_some() {
             fx.note(Note::IsHead);
         }
+
         match chain.successor(self.id) {
             None if self.is_ready => {
                 let was_before = old.successor(self.id).is_some();

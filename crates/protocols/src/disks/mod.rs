@@ -152,6 +152,7 @@ impl Configured for Disks {
     fn from_params(params: &Params) -> Result<Disks, ParamError> {
         let values = params.values(Disks::PARAMS);
         let (k, m) = (values.number("k") as u8, values.number("m") as u8);
+
         let codes = [
             ("rs", Code { kind: CodeKind::ReedSolomon, k, m }),
             ("xor", Code { kind: CodeKind::Xor, k, m: 1 }),
@@ -166,6 +167,7 @@ impl Configured for Disks {
                 zh: "shamir 要求 k 至少为 2：k=1 时每个份额都是秘密本身".into(),
             });
         }
+
         let checks = [
             ("secded", Check::Secded),
             ("crc", Check::Crc),
@@ -177,6 +179,7 @@ impl Configured for Disks {
             ("resync", WriteHole::Resync),
             ("off", WriteHole::Open),
         ];
+
         let us = |key| u64::from(values.number(key)) * 1_000;
         Ok(Disks {
             code,

@@ -129,6 +129,7 @@ impl LockNode {
             // The client has begun something new, and its release may still be on the way.
             self.remove(index, fx);
         }
+
         if let Some(holder) = self.places.first()
             && lock.kind != Kind::Queue
         {
@@ -138,12 +139,14 @@ impl LockNode {
             fx.explain(Note::DeniesLock);
             return fx.send(from, Message::Wait { ask, place: None });
         }
+
         let token = match lock.kind {
             Kind::Redlock => lock_value(from, ask),
             Kind::Lease | Kind::Queue => self.next_token,
         };
         self.next_token = self.next_token.saturating_add(1);
         self.places.push(Place { client: from, ask, token, until_us: 0, is_closed: false });
+
         if lock.store == Store::Disk {
             let (next_token, places) = (self.next_token, self.places.clone());
             fx.write_forced(Record { next_token, places, ..Record::default() });
@@ -152,6 +155,7 @@ impl LockNode {
         if lock.store == Store::Away && has_tokens && self.next_token.is_multiple_of(TOKEN_RANGE) {
             self.reserve_tokens(fx);
         }
+
         let index = self.places.len() - 1;
         self.extend(lock, index, fx);
         self.answer(lock, index, asked_us, fx);

@@ -85,6 +85,7 @@ impl Observer {
         for (index, id) in lock.lock_node_ids().enumerate() {
             self.look_at_node(lock, index, id, world);
         }
+
         let is_used = |place: &Place| {
             client(world, place.client).is_some_and(|client| client.counts_on(place.ask))
         };
@@ -96,6 +97,7 @@ impl Observer {
         self.ended.sort_unstable();
         self.ended.dedup();
         self.forgotten.sort_unstable();
+
         let holders = self.holders(lock);
         if let [first, second, ..] = holders[..]
             && !self.has_two_holders
@@ -104,6 +106,7 @@ impl Observer {
             found.push(Observation::violation(finding, ONE_HOLDER));
         }
         self.has_two_holders = holders.len() > 1;
+
         let believers = self.believers(lock, world);
         if let [first, second, ..] = believers[..]
             && !self.has_two_believers
@@ -112,6 +115,7 @@ impl Observer {
             found.push(Observation::violation(finding, ONE_BELIEVER));
         }
         self.has_two_believers = believers.len() > 1;
+
         self.look_at_storage(lock, world, found);
         if self.evidence.0.lacks(NO_STALE_WRITE) || self.evidence.0.lacks(ONE_HOLDER) {
             self.look_for_rivals(lock, world);
@@ -147,6 +151,7 @@ impl Observer {
             // Nobody hears of a lock before it is on disk.
             return;
         }
+
         let holder = holder(node);
         let is_closed = node.places.first().is_some_and(|place| place.is_closed);
         if seen.is_closed && !is_closed {
@@ -155,6 +160,7 @@ impl Observer {
             self.ended.extend(over.map(|(_, place)| *place));
             self.forgotten.retain(|(node, _)| *node != id);
         }
+
         if let Some(old) = seen.holder
             && holder.map(Owner::from) != Some(Owner::from(old))
         {
@@ -163,6 +169,7 @@ impl Observer {
                 false => self.ended.push(old),
             }
         }
+
         // A single node of Redlock does not grant the lock.
         let is_new = |new: &Place| {
             seen.holder.is_none_or(|old| (Owner::from(old), old.ask) != ((*new).into(), new.ask))
@@ -172,6 +179,7 @@ impl Observer {
         {
             self.grants.grant(new.into(), new.ask);
         }
+
         self.nodes[index] = SeenNode { holder, is_closed, is_down: false };
     }
 

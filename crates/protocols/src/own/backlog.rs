@@ -110,10 +110,12 @@ impl Turn<'_> {
             let parts = [Value::Node(from), Value::Number(kind.into()), Value::list(values.into())];
             self.backlog.unacknowledged = Value::list(parts.into());
         }
+
         let mut fx = Effects::new(self.clock_us);
         self.steps_left -=
             self.protocol.run_handlers(self.me, self.state, trigger, self.steps_left, &mut fx);
         let role = script.role(self.me.0);
+
         let mut has_own_request = match trigger {
             Some(Trigger::Request(_)) => true,
             Some(Trigger::Choice(_)) => self.backlog.is_latest_choosing,
@@ -130,6 +132,7 @@ impl Turn<'_> {
             }
             self.effects.push(effect);
         }
+
         self.backlog.is_latest_choosing =
             has_own_request && self.is_choosing() && !self.backlog.open.is_empty();
         if !awaits_answer(role) && !self.is_choosing() {
@@ -219,6 +222,7 @@ impl OwnProtocol {
         if state.stopped.is_none() {
             state.forget_observed();
         }
+
         let mut turn = Turn {
             protocol: self,
             me,
@@ -236,9 +240,11 @@ impl OwnProtocol {
         if script.assumptions.reliable {
             turn.write_atomically();
         }
+
         let Turn { state, backlog, effects, .. } = turn;
         state.set_backlog(backlog);
         state.answers.retain(records::is_internal);
+
         for effect in effects {
             if let (Effect::Reply(answer), true) = (&effect, script.reads_answers) {
                 state.answers.push(answer.clone());

@@ -157,6 +157,7 @@ impl<'a> Judgement<'a> {
         if goals::is_idle(program, seen, self.world) {
             return;
         }
+
         let is_timed = self.world.clock_us(NodeId(0)).is_some();
         let mut is_settled = Some(true);
         let mut is_unknown = false;
@@ -183,6 +184,7 @@ impl<'a> Judgement<'a> {
                 self.found.push(Observation::evidence(finding, GOAL_LOST));
             }
         }
+
         seen.is_settled = if program.has_lasting_goal { is_settled } else { None };
         seen.misses_goal_by_error = is_timed && has_error;
         if is_unknown {

@@ -215,6 +215,7 @@ impl OwnProtocol {
         let (script, variables) = (&self.program.script, &mut state.variables);
         let (node, steps_before) = (self.node(me), *steps_left);
         let coverage = self.meter.coverage();
+
         let Outcome { effects, error, ran } = interpreter::react_with_coverage(
             script,
             node,
@@ -226,6 +227,7 @@ impl OwnProtocol {
         );
         let steps = steps_before - *steps_left + variables.len() as u32;
         self.meter.count(steps + EVENT_STEPS * (1 + effects.len() as u32), ran);
+
         let end = ReactionEnd {
             is_open: effects.iter().any(|effect| matches!(effect, Effect::Choose(_))),
             writes: effects.iter().any(|effect| matches!(effect, Effect::Force(_))),
@@ -233,6 +235,7 @@ impl OwnProtocol {
         for effect in effects {
             self.pass_on(me, effect, state, fx);
         }
+
         if let Some(error) = error {
             let error = Arc::new(error);
             fx.note(Note::Stops(error.clone()));

@@ -145,6 +145,7 @@ pub fn observe(
     let (program, script) = (&*protocol.program, &protocol.program.script);
     let mut steps_left = PROPERTY_STEPS_MAX;
     let mut firsts = Vec::new();
+
     if !seen.has_begun {
         seen.has_begun = true;
         let first = |one: &Remembered| interpreter::constant(script, &one.first, &mut steps_left);
@@ -152,10 +153,12 @@ pub fn observe(
         seen.finals = vec![Value::None; program.properties.len()];
         seen.answers = Value::set(Vec::new());
     }
+
     let answer_steps = note_answers(program, seen, world);
     judge_clients(program, seen, world, found);
     let mut step = Judgement::new(protocol, world, found, steps_left);
     let history_steps = history::observer::observe(protocol, seen, world, &mut step);
+
     step.remember_firsts(seen, firsts);
     // Properties can compare the present with what was remembered before. What is remembered now
     // is judged as well, since there may be no next step.
@@ -164,8 +167,10 @@ pub fn observe(
         step.judge_safety(seen);
     }
     step.try_examples(seen);
+
     seen.is_pruned = step.is_beyond_limit(seen);
     step.judge_goals(seen);
+
     let (error, stopped) = (step.error.take(), stopped(program, world));
     if let Some((_, error)) = stopped {
         seen.has_halted = true;
@@ -178,9 +183,11 @@ pub fn observe(
         let wrong = stops.or_else(|| Some(Finding::Unjudged { place: place(&error?) }));
         step.found.extend(wrong.map(|wrong| Observation::violation(wrong, SCRIPT_RUNS)));
     }
+
     let ends = world.limit().map(Finding::Ends);
     step.found.extend(ends.map(|ends| Observation::violation(ends, SCRIPT_RUNS)));
     seen.broken = step.broken;
+
     step.steps_taken() + answer_steps + history_steps
 }
 

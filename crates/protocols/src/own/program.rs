@@ -145,6 +145,7 @@ impl NamedProgram {
                     .collect::<Option<_>>()?,
             })
         };
+
         let mut properties = Vec::new();
         let mut goals = Vec::new();
         for property in &script.properties {
@@ -158,18 +159,23 @@ impl NamedProgram {
         }
         let awaited = first_awaited(&script);
         goals.extend((goals.is_empty() && awaited.is_some()).then_some(ANSWERED));
+
         let levels = judged_levels(&script);
         properties.extend(levels.iter().map(|level| (level.property, level.text.en)));
+
         let goal = goals.join("; ");
         let name = if goals.is_empty() { NO_GOAL } else { goal.split(" — ").next()? };
+
         let first_values =
             script.nodes.iter().map(|node| interpreter::first_values(&script, *node));
         let first_values: Vec<Vec<Value>> = first_values.collect();
+
         let names = script.roles.iter().map(|role| &role.name).chain([&script.title, &goal]);
         let names = names.chain(script.properties.iter().map(|property| &property.text));
         let chinese =
             names.map(|en| Some((lasting(en)?, lasting(&script.appearance.in_chinese(en))?)));
         let of_levels = levels.iter().map(|level| Some((level.text.en, level.text.zh)));
+
         Some(NamedProgram {
             chinese: chinese.chain(of_levels).collect::<Option<_>>()?,
             levels,

@@ -128,10 +128,12 @@ fn fields(
     let names = comparison::names(scenario, protocols).map_err(FileError::Scenario)?;
     let names = Numbering::new(names.len(), &scenario.faults).with_twin_names(names);
     let names = Names(&names);
+
     let id = scenario.base.unwrap_or(info.id);
     let (_, beginning) = start(id, protocols)?;
     let id = Json::text(frozen::written(id, made.epoch));
     let mut fields = vec![("v", Json::Whole(FILE_VERSION.into())), ("scenario", id)];
+
     let (story, told) = (&scenario.story, &beginning.story);
     let prose = [
         ("title", &story.title, &told.title),
@@ -145,17 +147,21 @@ fn fields(
         }
     }
     fields.push(("notes", Json::List(stored_notes(story).iter().map(note_json).collect())));
+
     fields.push(("params", params_json(&scenario.params, info)));
     fields.push(("seed", Json::Whole(scenario.seed)));
     fields.push(("until_us", Json::Whole(scenario.until.us())));
     fields.push(("network", network_json(&scenario.network, names)));
+
     let disk = &scenario.disk;
     let disk = vec![("force", latency_json(&disk.force)), ("lazy_us", Json::Whole(disk.lazy_us))];
     fields.push(("disk", Json::object(disk)));
+
     let requests = scenario.requests.iter().map(|asked| request_json(asked, names));
     fields.push(("requests", Json::List(requests.collect())));
     let faults = scenario.faults.iter().map(|timed| fault_json(timed, names));
     fields.push(("faults", Json::List(faults.collect())));
+
     // An empty list is written only where it replaces one.
     if !scenario.compared_with.is_empty() || !beginning.compared_with.is_empty() {
         let beside = scenario.compared_with.iter().map(|side| side_json(side, protocols));

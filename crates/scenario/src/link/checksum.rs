@@ -42,6 +42,7 @@ pub fn seal(id: &str, pairs: &str) -> String {
 pub fn unseal(payload: &str) -> Result<Option<usize>, Damage> {
     let arrived = payload.chars().count();
     let cut = |expected| Err(Damage::Cut { arrived, expected });
+
     let Some(query) = payload.find('?').map(|index| index + 1) else {
         return Ok(None);
     };
@@ -52,6 +53,7 @@ pub fn unseal(payload: &str) -> Result<Option<usize>, Damage> {
     };
     let seal_at = query + "c=".len();
     let changed = |expected, at| Err(Damage::Changed { arrived, expected, at });
+
     let (length, checksum) = value.split_once('.').unwrap_or((value, ""));
     let Some(body_len) = parse_length(length) else {
         return if is_last && value.is_empty() { cut(None) } else { changed(None, Some(seal_at)) };
@@ -60,6 +62,7 @@ pub fn unseal(payload: &str) -> Result<Option<usize>, Damage> {
         return cut(None);
     }
     let expected = body_len.saturating_add(seal_len(length));
+
     let digits_are_right = checksum.bytes().all(|byte| DIGITS.contains(&byte));
     if is_last && checksum.len() <= CHECKSUM_LEN && digits_are_right && arrived < expected {
         return cut(Some(expected));
@@ -69,12 +72,14 @@ pub fn unseal(payload: &str) -> Result<Option<usize>, Damage> {
     let Some(sum) = sum else {
         return changed(Some(expected), Some(checksum_at));
     };
+
     if is_last {
         return changed(Some(expected), Some(checksum_at + CHECKSUM_LEN));
     }
     let pairs = query + first.len() + 1;
     let body = format!("{}{}", &payload[..query], &payload[pairs..]);
     let fits = u32::try_from(sum).is_ok_and(|sum| sum == crc32(body.as_bytes()));
+
     match (fits, body.chars().count()) {
         (true, found) if found == body_len => Ok(Some(pairs)),
         (true, _) => changed(Some(expected), Some(seal_at)),

@@ -206,6 +206,7 @@ impl<'a> Reader<'a> {
             pairs.iter().partition(|(key, _)| is_param(key));
         let (of_script, others): (Vec<&Pair>, Vec<&Pair>) =
             others.into_iter().partition(|(key, _)| is_constant(info, *key));
+
         for (key, value) in &params {
             let text = self.param(info, *key, *value)?;
             let set = scenario.params.set(info.specs, key.text, &text);
@@ -218,6 +219,7 @@ impl<'a> Reader<'a> {
                 self.error(LinkErrorKind::Param(error), key.at, key.text)
             },
         )?;
+
         let own = (info.names)(&scenario.params).map_err(|error: ParamError| {
             let at = params.first().or(of_script.first()).map_or(0, |(key, _)| key.at);
             self.error(LinkErrorKind::Param(error), at, "")
@@ -231,6 +233,7 @@ impl<'a> Reader<'a> {
             let at = beside.map_or(0, |(_, value)| value.at);
             self.error(LinkErrorKind::Scenario(error), at, "")
         })?;
+
         for (key, value) in others {
             match key.text {
                 "e" => made = Some(Provenance::parse(*value).map_err(|bad| self.bad(*key, bad))?),
@@ -318,9 +321,11 @@ impl<'a> Reader<'a> {
             "f" => scenario.faults.clear(),
             _ => scenario.network.links.clear(),
         }
+
         if value.text == syntax::NONE {
             return Ok(());
         }
+
         let accepts = (info.accepts)(&scenario.params);
         // A fault may name a twin that a later item creates.
         let faults: Vec<_> = if key.text == "f" {
@@ -328,6 +333,7 @@ impl<'a> Reader<'a> {
         } else {
             Vec::new()
         };
+
         let numbering = Numbering::new(nodes, &faults);
         for (index, item) in value.split('.').enumerate() {
             let bad = |bad| self.bad(*key, bad);
@@ -372,6 +378,7 @@ impl<'a> Reader<'a> {
             |value: &SourceSpan| value.number(0, validate::PPM_MAX.into()).map(|ppm| ppm as u32);
         let default = &mut scenario.network.default;
         let mut place = Place::Network;
+
         let filled = match key.text {
             "seed" => value.number(0, u64::MAX).map(|seed| scenario.seed = seed),
             "until" => {
@@ -394,6 +401,7 @@ impl<'a> Reader<'a> {
             },
         };
         filled.map_err(|bad| self.bad(*key, bad))?;
+
         let checked = match place {
             Place::Until => validate::until(scenario.until),
             Place::Disk => validate::disk(&scenario.disk),

@@ -193,8 +193,10 @@ fn read_step<'a>(line: &mut Line<'a>) -> Result<StepKind<'a>, Diagnostic> {
         let phrase = line.mark(source.part(phrase.trim()), TokenKind::Text);
         return Ok(StepKind::Request { node, phrase });
     }
+
     let keyword = keywords().into_iter().find(|keyword| line.eat(keyword));
     let keyword = keyword.ok_or_else(|| unknown_step(source.first()))?;
+
     let is_numbered = line.peek(2).is_some_and(|word| word.text.starts_with('#'));
     let by_kind = "MESSAGE from NODES to NODES";
     let (step, arguments) = match keyword {
@@ -221,6 +223,7 @@ fn read_step<'a>(line: &mut Line<'a>) -> Result<StepKind<'a>, Diagnostic> {
             (read_fault(line, spec.kind, arguments), *arguments)
         }
     };
+
     match step {
         Some(step) if line.peek(0).is_none() => Ok(step),
         _ => Err(line.expected(format!("{keyword} {arguments}").trim_end())),

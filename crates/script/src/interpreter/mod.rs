@@ -340,6 +340,7 @@ impl<'a> Machine<'a> {
     fn react(&mut self, trigger: Trigger) -> Computed<()> {
         let Some(me) = self.me else { return Ok(()) };
         let role = self.program.role(me.id);
+
         self.cover_handler(me, trigger);
         match trigger {
             Trigger::Start { disk } => {
@@ -386,6 +387,7 @@ impl<'a> Machine<'a> {
                 self.block(&body.statements)?;
             }
         }
+
         let Some(range) = self.changed else { return Ok(()) };
         self.check_node(range)?;
         self.write_at_end(range)

@@ -33,9 +33,11 @@ pub(super) fn amend(
         // The line shows its error.
         return Some(());
     };
+
     let is_renamed = before.protocol != after.protocol;
     let name = if is_renamed { after.protocol } else { header.name.text };
     let named = base(Source { text: &format!("scenario {name}"), script, keys: "" }).ok()?;
+
     let pairs = |scenario: &Scenario, inputs: &Inputs| {
         Some(header_pairs(&named, &with_inputs(scenario, &own, inputs)?))
     };
@@ -44,6 +46,7 @@ pub(super) fn amend(
     let unchanged = Vec::from_iter(wanted.iter().filter(|pair| old.contains(pair)).cloned());
     wanted.retain(|pair| !unchanged.contains(pair));
     old.retain(|pair| !unchanged.contains(pair));
+
     let is_length = |pair: &String| key_of(pair) == "until";
     if !has_same_inputs || is_renamed || !wanted.iter().chain(&old).all(is_length) {
         wanted.retain(|pair| !is_length(pair));
@@ -55,6 +58,7 @@ pub(super) fn amend(
     if !is_renamed && wanted.is_empty() && old.is_empty() {
         return Some(());
     }
+
     let mut words = vec![name.to_string()];
     for (key, value) in &header.settings {
         if let Some(index) = wanted.iter().position(|pair| key.is(key_of(pair))) {
@@ -64,6 +68,7 @@ pub(super) fn amend(
         }
     }
     words.extend(wanted);
+
     // What stands around the settings stays, such as a comment.
     let last = header.settings.last().map_or(header.name, |(_, value)| *value);
     let (head, tail) = (&whole[..header.name.span().start], &whole[last.span().end..]);

@@ -44,9 +44,11 @@ pub fn amend(source: Source, before: &ValidScenario, after: &ValidScenario) -> O
     let text = source.text.replace("\r\n", "\n").replace('\r', "\n");
     let mut lines =
         Lines { lines: text.split('\n').map(String::from).collect(), script: source.script };
+
     let (old, new) = (Input::all_of(before), Input::all_of(after));
     let (removed, mut added) = (without(&old, &new), without(&new, &old));
     let is_only_edit = removed.is_empty() && added.is_empty();
+
     let origins = lines.resolved().map(|resolved| resolved.origins).unwrap_or_default();
     let mut of_header = header::Inputs::default();
     let mut doomed = Vec::new();
@@ -57,6 +59,7 @@ pub fn amend(source: Source, before: &ValidScenario, after: &ValidScenario) -> O
             doomed.push(*line);
         }
     }
+
     for line in doomed.iter().filter(|line| is_divisible(&text, **line)) {
         let of_line = origins.iter().filter(|(input, it)| it == line && new.contains(input));
         added.extend(of_line.map(|(input, _)| input.clone()));
@@ -66,6 +69,7 @@ pub fn amend(source: Source, before: &ValidScenario, after: &ValidScenario) -> O
         number += 1;
         !doomed.contains(&number)
     });
+
     let mut fault_times = Vec::new();
     for (input, line) in &origins {
         if matches!(input, Input::Fault(_)) && *line != 0 && !doomed.contains(line) {
@@ -74,8 +78,10 @@ pub fn amend(source: Source, before: &ValidScenario, after: &ValidScenario) -> O
     }
     let (steps, rest) = steps_for(added, after, &fault_times)?;
     of_header.added = rest;
+
     header::amend(&mut lines, (before, after), &of_header, is_only_edit)?;
     names::amend(&mut lines, &before.names, &after.names);
+
     for step in &steps {
         placement::insert(&mut lines, step);
     }

@@ -84,8 +84,10 @@ impl<'a> Resolver<'a> {
                 "延迟应在 1us 到 {max}s 之间。"
             )));
         }
+
         self.run_requests()?;
         self.filter_new_messages()?;
+
         let in_flight = Vec::from_iter(self.sim.flights().map(|(id, _)| id));
         for ends in self.nodes().pairs([&step.from, &step.to])? {
             let filter = OpenFilter {
@@ -100,6 +102,7 @@ impl<'a> Resolver<'a> {
             };
             self.offer(filter, &in_flight)?;
         }
+
         if self.filters.open.len() > OPEN_MAX {
             return Err(self.error(localized!(
                 "At most {OPEN_MAX} messages can be awaited at once.",
@@ -162,6 +165,7 @@ impl<'a> Resolver<'a> {
             return Ok(false);
         };
         let (action, sent_at, due) = (filter.action, flight.sent_at, flight.due);
+
         let is_local = message.from == message.to
             && self.setup.protocol.hooks().is_some_and(|hooks| hooks.has_local_messages());
         let (kind, is_possible) = match action {
@@ -175,6 +179,7 @@ impl<'a> Resolver<'a> {
         {
             return Ok(false);
         }
+
         if self.sim.find_in_flight(message) != Some(id) {
             let warning = filter.source.error(localized!(
                 "A duplicate escapes this step, because a fault reaches only a message's first copy.",
@@ -185,8 +190,10 @@ impl<'a> Resolver<'a> {
             }
             return Ok(false);
         }
+
         self.filters.taken.insert((id, kind));
         self.first_taken.entry(filter.source.line).or_insert((id, sent_at));
+
         let fault = match action {
             Action::Drop => {
                 let halfway = sent_at + due.since(sent_at) / 2;

@@ -108,6 +108,7 @@ impl History {
         let at = event.time;
         self.event_count += 1;
         self.latest = Some(at);
+
         match event.kind {
             EventKind::Delivered { id, to } => {
                 self.deliveries.push((at, to));
@@ -121,6 +122,7 @@ impl History {
             }
             _ => {}
         }
+
         for sent in &event.sent {
             self.allow(sent.due.since(at));
             self.messages.push(SentMessage {
@@ -135,6 +137,7 @@ impl History {
                 self.records.push(Record { at, node: sent.from, kind: RecordKind::Sent(sent.id) });
             }
         }
+
         let Some(node) = event.kind.node() else { return };
         for effect in &event.effects {
             match effect {

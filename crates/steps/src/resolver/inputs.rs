@@ -76,10 +76,12 @@ impl<'a> Resolver<'a> {
         self.run_requests()?;
         let nodes = self.nodes().find(names)?;
         self.castings.extend(self.nodes().castings(names, &nodes));
+
         if kind == FaultKind::Crash {
             self.await_preloading(&nodes)?;
         }
         let nodes = Vec::from_iter(nodes.iter().map(|node| i128::from(node.0)));
+
         let spec = kind.spec();
         let each = match spec.fields {
             [NODE] => nodes.chunks(1).collect(),
@@ -104,6 +106,7 @@ impl<'a> Resolver<'a> {
                 _ => {}
             }
         }
+
         if kind == FaultKind::HealEverything {
             self.end_filters(false)?;
         }

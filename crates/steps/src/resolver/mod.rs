@@ -95,6 +95,7 @@ impl<'a> Resolver<'a> {
     ) -> Result<Self, Diagnostic> {
         let parts = comparison::parts(base, &catalog::protocols()).map_err(invalid(name))?;
         let setup = catalog::setup_of(&parts[0].scenario).map_err(invalid(name))?;
+
         // A simulation reserves the places of its twins when it starts.
         let mut reserving = setup.clone();
         if steps.iter().any(|it| matches!(it.kind, StepKind::Fault { kind: FaultKind::Twin, .. })) {
@@ -102,12 +103,14 @@ impl<'a> Resolver<'a> {
             let twins = (0..TWINS_MAX as u16).map(twin);
             reserving.faults = twins.map(|fault| TimedFault { at: Time::ZERO, fault }).collect();
         }
+
         let sim = unhashed_simulation(&reserving);
         let mut preloading = Vec::new();
         if setup.protocol.cluster().preloads_data {
             let nodes = (0..setup.protocol.nodes()).map(NodeId);
             preloading.extend(nodes.filter(|node| sim.world().node(*node).writing));
         }
+
         let mut resolver = Resolver {
             scenario: base.to_scenario(),
             cluster: setup.protocol.cluster(),
@@ -130,6 +133,7 @@ impl<'a> Resolver<'a> {
             warnings: Vec::new(),
             setup,
         };
+
         resolver.run_faults()?;
         Ok(resolver)
     }

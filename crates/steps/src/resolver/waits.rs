@@ -31,19 +31,23 @@ impl Resolver<'_> {
     pub(super) fn wait_until(&mut self, step: &Awaited) -> Result<(), Diagnostic> {
         let verb = step.verb;
         let (nodes, what) = self.nodes_and_words(step)?;
+
         let message = if matches!(verb, Verb::Sends | Verb::Receives) { what } else { None };
         let pattern = MessagePattern::new(message, &self.cluster);
         let pairs = self.nodes().pairs([&nodes, &step.peers])?.into_iter();
         let mut wanted =
             Vec::from_iter(pairs.map(|[node, peer]| Wanted { node, verb, what, pattern, peer }));
         let state = what.and_then(|phrase| self.awaited_state(verb, phrase));
+
         self.run_requests()?;
         let (start, mut seen) = (self.now, self.history.past);
         let mut last = None;
+
         // After isolating the leader, `any leads` asks for its successor.
         let mut isolated = if verb == Verb::Leads { self.leaders_among(None) } else { Vec::new() };
         isolated.retain(|node| self.nodes().is_isolated(*node));
         self.history.begin_wait(start);
+
         loop {
             for record in &self.history.records[seen..] {
                 if let Some(index) = wanted.iter().position(|it| self.is_wanted(it, record)) {
@@ -69,6 +73,7 @@ impl Resolver<'_> {
                 return Err(misspelling.unwrap_or_else(|| self.in_vain(missing)));
             }
         }
+
         if last.is_some_and(|(at, _)| at == self.now) {
             self.run_instant(self.now)?;
         }

@@ -41,10 +41,12 @@ pub fn read_notebook(finder: &mut Finder, text: Text) {
 fn read_with(finder: &mut Finder, text: Text, reads_indented: bool) {
     let source = as_commonmark(&fences::take_figures(finder, text));
     let line_at = text.with(&source).line_index();
+
     // What the parser takes for HTML, and what is left for plain addresses and shortcodes.
     let mut markup = source.clone().into_bytes();
     let mut prose = markup.clone();
     blank(&mut markup, 0..source.len());
+
     let mut events = Parser::new_ext(&source, Options::ENABLE_FOOTNOTES).into_offset_iter();
     while let Some((event, range)) = events.next() {
         let first_line = line_at(range.start);
@@ -89,6 +91,7 @@ fn read_with(finder: &mut Finder, text: Text, reads_indented: bool) {
         }
         blank(&mut prose, range);
     }
+
     html::read(finder, text.with(&String::from_utf8_lossy(&markup)));
     for (tag, range) in shortcodes(&String::from_utf8_lossy(&prose)) {
         html::read(finder, Text { content: &tag, first_line: line_at(range.start) });

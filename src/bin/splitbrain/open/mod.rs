@@ -110,9 +110,11 @@ fn content_of(args: &OpenArgs) -> Result<Content, CliError> {
 fn content(raw: &RawInput) -> Result<Content, CliError> {
     let kind = raw.classify();
     let (is_history, binary) = (matches!(kind, InputKind::History(_)), binary_kind(&raw.bytes));
+
     let bytes_max =
         if is_history || binary.is_some() { HISTORY_BYTES_MAX } else { TRACE_BYTES_MAX };
     check_length(raw.label(), &raw.bytes, bytes_max)?;
+
     match &kind {
         InputKind::Steps(text) => {
             let payload = TextScenario { path: raw.path(), text, keys: "" }.link()?;

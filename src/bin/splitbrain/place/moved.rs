@@ -57,6 +57,7 @@ pub fn moved(args: &MovedArgs, out: &mut impl Write) -> Result<(), CliError> {
     let is_typed = args.keys.as_deref() == Some("-") && io::stdin().is_terminal();
     let is_quiet = is_typed || args.list;
     let progress = if is_quiet { Progress::hidden() } else { Progress::start("Placing keys") };
+
     let (mut moved, mut unplaced, mut total) = (vec![0; changes.len()], 0, 0_u64);
     let mut add = |written: &[u8], key: Key| {
         total += 1;
@@ -80,8 +81,10 @@ pub fn moved(args: &MovedArgs, out: &mut impl Write) -> Result<(), CliError> {
         Some(path) => keys::each(path, |line, key| add(key, args.options.key(line, key)?))?,
         None => sample().try_for_each(|key| add(key.as_bytes(), Key::Bytes(key.as_bytes())))?,
     }
+
     drop(progress);
     round_robin_note(unplaced).into_iter().for_each(|text| note(text.en));
+
     if args.list {
         out.flush()?;
         for (change, moved) in changes.iter().zip(moved) {
@@ -102,9 +105,11 @@ fn changes(args: &MovedArgs) -> Result<Vec<Change>, CliError> {
     let MovedArgs { before, after, algorithm, keys, list, options } = args;
     options.warn_of_hashes();
     options.check_like(algorithm.as_deref())?;
+
     let files = NodeFile::read_both([before, after], options.pool.as_deref())?;
     let files = files.each_ref();
     options.warn_of_unused(algorithm.as_deref(), &files, keys.is_some());
+
     let routings = options.routings(algorithm.as_deref(), files)?;
     if let Some((old, new)) = files[0].content.differing_keys(&files[1].content) {
         return Err(invalid(format!(
@@ -115,6 +120,7 @@ fn changes(args: &MovedArgs) -> Result<Vec<Change>, CliError> {
     if let Some(routings) = routings {
         return Ok(vec![Change::of_software(contents(files), routings).map_err(in_files(files))?]);
     }
+
     let only = algorithm.as_deref().or(list.then_some("ring"));
     let mut names = only.map_or(Algorithm::NAMES.to_vec(), |name| vec![name]);
     // Nobody has said that the client uses a ring, so the counts have both.
@@ -124,6 +130,7 @@ fn changes(args: &MovedArgs) -> Result<Vec<Change>, CliError> {
         Some(keys) if names.contains(&"bounded") => keys::count(keys)?,
         _ => SAMPLE_KEYS,
     };
+
     let change = |name| {
         let algorithm =
             options.algorithm(name, membership.nodes_max(), key_count, only == Some(name))?;

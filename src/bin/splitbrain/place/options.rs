@@ -195,6 +195,7 @@ impl AlgorithmArgs {
         })?;
         let hash = self.hash.iter().rev().find_map(|name| HashKind::from_name(name));
         let mut algorithm = hash.map_or(usual, |hash| usual.with_hash(hash));
+
         let mut used = algorithm.has_points().then_some("--points").into_iter().collect::<Vec<_>>();
         match &mut algorithm {
             Algorithm::Bounded { epsilon_permille, .. } => {
@@ -215,6 +216,7 @@ impl AlgorithmArgs {
             }
             _ => {}
         }
+
         let given = [
             ("--points", self.points.is_some()),
             ("--epsilon", self.epsilon_permille.is_some()),

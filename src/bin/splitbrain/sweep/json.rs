@@ -122,6 +122,7 @@ fn tuner(experiment: &ValidExperiment, report: &Report) -> Value {
             "broken": share(experiment, it.setting, &it.broken),
         })
     };
+
     let winner = report.winner.as_ref().map(|winner| {
         json!({
             "label": winner.label,
@@ -143,6 +144,7 @@ fn tuner(experiment: &ValidExperiment, report: &Report) -> Value {
         let link = experiment.run_link(it.setting, it.seed).ok();
         json!({ "label": it.label, "seed": it.seed, "violated": it.violated, "link": link })
     });
+
     json!({
         "goal": report.goal.print(),
         "rounds": Value::from_iter(rounds),

@@ -33,8 +33,10 @@ pub fn print(
         seeds.start,
         seeds.end - 1
     )?;
+
     print_table(summary, out)?;
     writeln!(out)?;
+
     for sentence in summary.sentences() {
         writeln!(out, "{}", sentence.en)?;
     }
@@ -50,6 +52,7 @@ pub fn print(
     for note in notes {
         writeln!(out, "Note: {}.", note.en)?;
     }
+
     print_runs(experiment, summary, out)?;
     tuned.map_or(Ok(()), |report| print_tuned(experiment, report, out))
 }
@@ -75,10 +78,12 @@ fn print_table(summary: &Summary, out: &mut impl Write) -> Result<(), CliError> 
         unit => format!("{name} ({unit})"),
     };
     let has_baseline = summary.settings.iter().any(|setting| setting.baseline.is_some());
+
     let mut head = vec![String::from("setting")];
     head.extend(Statistic::offered_for(summary.measure).iter().map(|it| in_unit(it.key())));
     head.extend(has_baseline.then(|| in_unit("median without faults".into())));
     let estimated = head.len();
+
     let mut counts: Vec<Count> = vec![
         (numbers::no_value(unit, Lang::En), |it| it.unfinished.hits),
         ("violating", |it| it.broken.hits),
@@ -90,6 +95,7 @@ fn print_table(summary: &Summary, out: &mut impl Write) -> Result<(), CliError> 
         .chain([("not applicable", SettingSummary::not_applicable as _)]);
     counts.extend(rare.filter(|(_, of)| summary.settings.iter().any(|it| of(it) > 0)));
     head.extend(counts.iter().map(|(name, _)| name.to_string()));
+
     let line = |setting: &SettingSummary| {
         let estimates = setting.estimates.iter().chain(&setting.baseline);
         let mut cells = vec![setting.label.clone()];
@@ -100,6 +106,7 @@ fn print_table(summary: &Summary, out: &mut impl Write) -> Result<(), CliError> 
     };
     let lines: Vec<Vec<String>> =
         [head].into_iter().chain(summary.settings.iter().map(line)).collect();
+
     let width = |column: usize| {
         lines.iter().filter_map(|line| line.get(column)).map(|cell| cell.chars().count()).max()
     };

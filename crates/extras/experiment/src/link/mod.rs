@@ -122,6 +122,7 @@ pub(crate) fn sealed(experiment: &Experiment, scenario_link: &str) -> String {
     let mut pairs: Vec<String> = pairs.map(String::from).collect();
     // The varied values may need a later epoch than that which ends the scenario's link.
     pairs.pop();
+
     if !pairs.iter().any(|pair| pair.starts_with("until=")) {
         pairs.push(format!("until={}", print_time(experiment.scenario.until)));
     }
@@ -137,6 +138,7 @@ pub(crate) fn sealed(experiment: &Experiment, scenario_link: &str) -> String {
         pairs.push(format!("{DEADLINE}={}", experiment.deadline_ms));
     }
     pairs.extend(experiment.regions.map(regions::Regions::print));
+
     let values = [
         ("runs", experiment.runs.to_string()),
         ("vary", values::print_vary(&experiment.vary)),
@@ -148,5 +150,6 @@ pub(crate) fn sealed(experiment: &Experiment, scenario_link: &str) -> String {
     let own = values.into_iter().filter(|(_, value)| !value.is_empty());
     pairs.extend(own.map(|(key, value)| format!("{key}={value}")));
     pairs.push(format!("e={}", experiment.epoch()));
+
     checksum::seal(id, &pairs.join("&"))
 }

@@ -33,6 +33,7 @@ pub fn read(text: &str, protocols: &dyn Protocols) -> Result<ValidExperiment, Ex
     let pairs = Pairs::split(&payload, protocols.infos())?;
     let vary = pairs.parsed("vary", values::parse_vary)?.unwrap_or_default();
     let Decoded { scenario, provenance } = pairs.scenario(&vary, protocols.infos())?;
+
     let measure = pairs.parsed("measure", values::parse_measure)?;
     let (chaos, at_leader) = pairs.parsed("chaos", values::parse_aimed_chaos)?.unwrap_or_default();
     // A shared experiment keeps its meaning.
@@ -42,6 +43,7 @@ pub fn read(text: &str, protocols: &dyn Protocols) -> Result<ValidExperiment, Ex
         Some(_) => pairs.own.iter().any(|pair| pair.text == SPREAD_PAIR),
         None => !is_shared && sets_election && tied::has_usual_spread(&scenario, protocols.infos()),
     };
+
     let experiment = Experiment {
         ties_spread,
         aimed: pairs.aimed()?,
@@ -57,6 +59,7 @@ pub fn read(text: &str, protocols: &dyn Protocols) -> Result<ValidExperiment, Ex
         ..Experiment::new(scenario.to_scenario(), measure.unwrap_or(Measure::Broken))
     };
     let experiment = experiment.written_like(&scenario, protocols.infos());
+
     let given = Given {
         measure: measure.is_some(),
         until: pairs.value("until").is_some(),
@@ -68,6 +71,7 @@ pub fn read(text: &str, protocols: &dyn Protocols) -> Result<ValidExperiment, Ex
         Some(value) => error.at(value),
         None => error,
     })?;
+
     let same = valid.epoch()..=ENGINE_EPOCH;
     Ok(match provenance.map(|made| made.epoch).filter(|epoch| !same.contains(epoch)) {
         Some(epoch) => valid.with_note(localized!(
@@ -120,6 +124,7 @@ fn completed(
             experiment.scenario.until = experiment.scenario.until.max(UNTIL_DEFAULT);
         }
     };
+
     if !given.measure {
         // Every scenario has this measure, so the check can tell which others it has.
         experiment.measure = Measure::Broken;
@@ -139,6 +144,7 @@ fn completed(
             wanted.find(|it| valid.measures().contains(it)).unwrap_or(Measure::Broken);
     }
     lengthen(&mut experiment);
+
     if !given.keys {
         tied::add_keys(&mut experiment, protocols.infos());
     }
@@ -154,6 +160,7 @@ fn completed(
             .requests
             .retain(|it| !forces_timeout(it) || !plain.requests.contains(it));
     }
+
     ValidExperiment::new(experiment, protocols)
 }
 
@@ -189,10 +196,12 @@ impl<'a> Pairs<'a> {
             // The scenario's reader finds these errors before it looks at any key.
             link::decode(payload, infos)?;
         }
+
         let ends: &[char] = if compressed::is_packed(payload) { &['?', '&'] } else { &['?'] };
         let head = payload.split(ends).next().unwrap_or_default();
         let query =
             payload.get(head.len() + 1..).map(|text| SourceSpan { text, at: head.len() + 1 });
+
         let pairs = query.into_iter().flat_map(|query| query.split('&')).skip(is_sealed.into());
         let (own, others): (Vec<_>, Vec<_>) = pairs.partition(|pair| is_own_pair(pair.text));
         for (index, pair) in own.iter().enumerate() {
@@ -210,6 +219,7 @@ impl<'a> Pairs<'a> {
             };
             return Err(LinkError::new(kind, Some(pair.at + 1), key.to_string()).into());
         }
+
         Ok(Pairs { head, own, others })
     }
 

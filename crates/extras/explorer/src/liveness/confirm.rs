@@ -160,6 +160,7 @@ fn simulate_stall<P: Protocol>(
     let timeout_us = config.protocol.stall_timeout_us();
     let last_input = last_input(&config);
     let mut run = Run::new(SimulationConfig { until: Time(u64::MAX), ..config.clone() });
+
     let mut history = History::default();
     let mut changes = 0;
     let mut loop_from = None;
@@ -179,6 +180,7 @@ fn simulate_stall<P: Protocol>(
             loop_from = history.firsts[start..].iter().copied().min();
         }
     }
+
     if loop_from.is_some() != loops || (!loops && !run.latest().is_over(&config)) {
         return None;
     }
@@ -186,6 +188,7 @@ fn simulate_stall<P: Protocol>(
     if matches!(goal, Goal::Idle | Goal::Reached) {
         return None;
     }
+
     let now = run.latest().now();
     let end = if loops { now } else { now.max(since + timeout_us) };
     let until = Time((end + AFTERMATH_US).us().div_ceil(1_000) * 1_000);

@@ -153,16 +153,19 @@ impl<P: Protocol> LivenessSearch<P> {
         if self.outcome.is_some() {
             return;
         }
+
         let before = self.counts().distinct;
         let progress = self.round.advance(self.stage.space(), states);
         self.total_states += self.counts().distinct - before;
         self.model.coverage().pruned.store(self.round.graph.pruned, Ordering::Relaxed);
+
         let is_final = matches!(progress, Progress::Explored | Progress::Found(_));
         if let Stage::Untimed(space) = &mut self.stage
             && !space.review(&mut self.settings, is_final)
         {
             return self.begin_round();
         }
+
         match progress {
             Progress::Running | Progress::Explored => {}
             Progress::Found(_) if matches!(self.stage, Stage::Hulls(_)) => _ = self.begin_zones(),
@@ -327,6 +330,7 @@ impl<P: Protocol> LivenessSearch<P> {
             self.begin_zones();
             return;
         }
+
         // A state keeps only its first path, and a narrower model may reach it by a better one.
         if why == Unchecked::NotReproduced
             && self.has_zones()
@@ -337,6 +341,7 @@ impl<P: Protocol> LivenessSearch<P> {
             self.begin_zones();
             return;
         }
+
         if let Some(Paused { stage, round, has_skipped_goal }) = self.paused.take()
             && why != Unchecked::NotReproduced
         {
@@ -345,6 +350,7 @@ impl<P: Protocol> LivenessSearch<P> {
             self.model.coverage().has_skipped_goal.fetch_or(has_skipped_goal, Ordering::Relaxed);
             return;
         }
+
         let why = if self.model.depends_on_clocks { Unchecked::ReadsClock } else { why };
         self.outcome = Some(Liveness::NotChecked(why));
     }

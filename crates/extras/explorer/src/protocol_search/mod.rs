@@ -116,6 +116,7 @@ impl<P: Protocol> ProtocolSearch<P> {
             self.groups.pop();
             return self.restart(self.settings);
         }
+
         let reactions = tables.reactions.len();
         let is_due = reactions >= self.next_review || self.status() != SearchStatus::Running;
         if tables.relevance.is_some() && is_due {
@@ -133,6 +134,7 @@ impl<P: Protocol> ProtocolSearch<P> {
                 }
             }
         }
+
         let is_reduced = self.settings.symmetry || self.settings.relevant_only;
         let mut found = self.levels.found.iter().enumerate();
         let has_run = |(property, found): (usize, &Option<Found>)| {

@@ -91,8 +91,10 @@ impl<P: Protocol> Values<P> {
             later[reaction.before as usize].push(reaction.node);
             earlier[reaction.node as usize].push(reaction.before);
         }
+
         let mut left_out = std::mem::take(&mut self.relevance.left_out);
         left_out.sort_unstable();
+
         let mut review = Review::Sound;
         for pairs in left_out.chunk_by(|one, other| one.0 == other.0) {
             let message = pairs[0].0;
@@ -111,6 +113,7 @@ impl<P: Protocol> Values<P> {
             }
             relevant.iter().for_each(|node| self.remember(tables, message, *node));
         }
+
         self.relevance.left_out = left_out;
         review
     }

@@ -154,8 +154,10 @@ impl<P: Protocol> Values<P> {
             Ok(number) => number,
             Err(known) => return known,
         };
+
         self.model.coverage().has_timer.fetch_or(!node.timers().is_empty(), Ordering::Relaxed);
         self.script_values += node.values(&self.model.protocol);
+
         let mut actions = Vec::new();
         self.unlimited.enabled_at(id, node, &mut actions);
         actions.retain(|action| !self.model.spares(&self.unlimited, action));
@@ -164,6 +166,7 @@ impl<P: Protocol> Values<P> {
             self.model.coverage().offer(&actions);
         }
         actions.sort();
+
         let steps: Box<[NodeStep]> = actions
             .into_iter()
             .filter_map(|action| {
@@ -174,6 +177,7 @@ impl<P: Protocol> Values<P> {
         for step in &steps {
             tables.kinds_by_cost[step.cost as usize] |= step.kind.bit();
         }
+
         let kinds = steps.iter().fold(0, |kinds, step| kinds | step.kind.bit());
         let is_up = node.is_up();
         let can_step = node.can_step();

@@ -193,8 +193,10 @@ impl<P: Protocol> TimedSearch<P> {
         let nodes = script.protocol.nodes();
         let timing = model.timing();
         let mut random = RandomFaults::new(number, nodes, (from, window_us), self.budget);
+
         let is_past = |at: Time| !is_from_start && at <= from;
         script.faults.retain(|timed| is_clock_fault(timed) || is_past(timed.at));
+
         let delay = timing.delay().unwrap_or(Span::between(0, DELAY_MAX_US));
         let mut latency_us = delay.min_us;
         if is_from_start {
@@ -213,8 +215,10 @@ impl<P: Protocol> TimedSearch<P> {
             script.requests[first..].iter_mut().for_each(|(at, ..)| *at = random.time());
             keep_order_at_each_node(&mut script.requests[first..]);
         }
+
         let times = script.requests.iter().map(|(at, ..)| *at);
         random.requests = times.filter(|at| !is_past(*at)).collect();
+
         let victim = random.node();
         if self.intact.is_some() && random.is_heads() {
             random.add_wrong_clock(victim);
@@ -225,9 +229,11 @@ impl<P: Protocol> TimedSearch<P> {
         if timing.rates() != Rates::EXACT {
             random.add_drift(timing.rates());
         }
+
         sort_by_number(&mut script.requests, |(at, ..)| at.us().into());
         let stall_timeout_us = script.protocol.stall_timeout_us().min(WINDOW_MAX_US);
         script.until = from + 3 * window_us + 2 * stall_timeout_us;
+
         add_faults(&mut script, &mut random);
         if !arbitrary.is_empty() {
             let script = &mut script;

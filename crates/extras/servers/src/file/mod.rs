@@ -88,6 +88,7 @@ impl ServerFile {
             Source::List(_) => localized!(", one per line", "，每行一个"),
         };
         let form = LocalizedText::new(form.en.trim_end(), form.zh.trim_end());
+
         let down = match self.servers.iter().filter(|server| server.is_down).count() {
             0 => LocalizedText::default(),
             down => localized!(", {down} of them down", "，其中 {down} 个为 down"),
@@ -99,6 +100,7 @@ impl ServerFile {
             ),
             _ => LocalizedText::default(),
         };
+
         let count = self.servers.len();
         let s = if count == 1 { "" } else { "s" };
         localized!("{count} node{s}{}{}{}", "{count} 个节点{}{}{}", form, down, unused)
@@ -252,12 +254,14 @@ fn read_list(text: &str, name: Option<&str>) -> Result<ServerFile, LocalizedText
     if !may_embed(text, &error) {
         return Err(of_list(error));
     }
+
     let failed = failed_line(text, &error);
     let is_setting = is_setting(failed);
     let is_item = !is_setting
         && !failed.contains(") \"")
         && !failed.split(": ").nth(1).is_some_and(|value| value.starts_with(char::is_alphabetic))
         && failed.split(' ').filter(|word| word.contains(':')).count() < 2;
+
     match embedded::find(text, name) {
         Ok(Some((servers, excerpt))) => {
             server::check_all(&servers)?;

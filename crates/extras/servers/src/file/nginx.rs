@@ -91,6 +91,7 @@ pub fn upstreams(text: &str) -> Result<Vec<Pool>, LocalizedText> {
     // The open blocks, each with its line and whether it is an upstream.
     let (mut pools, mut open) = (vec![Pool::default()], Vec::new());
     let (mut rest, mut words, mut line, mut counted) = (text, Vec::new(), 1, 0);
+
     while let Some(token) = token(&mut rest) {
         let start = text.len() - rest.len() - token.len();
         // A shell's prompt or the header of a ConfigMap may stand above an upstream.
@@ -141,6 +142,7 @@ pub fn upstreams(text: &str) -> Result<Vec<Pool>, LocalizedText> {
             _ => {}
         }
     }
+
     if !words.is_empty() {
         return Err(localized!(
             "line {line}: the directive has no ; or an unclosed quote",
@@ -153,6 +155,7 @@ pub fn upstreams(text: &str) -> Result<Vec<Pool>, LocalizedText> {
             "第 {line} 行：这个块没有闭合"
         ));
     }
+
     pools.retain(|pool| !pool.name.is_empty() || !pool.servers.is_empty());
     Ok(pools)
 }
@@ -177,6 +180,7 @@ pub fn servers(upstream: &Pool) -> Result<Vec<Server>, LocalizedText> {
     if let Some((line, name, value)) = settings.find(|it| it.1 == "include" || it.1 == "state") {
         return Err(not_modeled(*line, &format!("{name} {value}")));
     }
+
     let (mut servers, mut indices, mut backup) = (Vec::<Server>::new(), BTreeMap::new(), None);
     for line in &upstream.servers {
         let server = read_server(line)?;
@@ -195,6 +199,7 @@ pub fn servers(upstream: &Pool) -> Result<Vec<Server>, LocalizedText> {
             None => servers.push(server),
         }
     }
+
     if let Some(line) = backup
         && servers.iter().all(|server| server.is_down)
     {

@@ -22,6 +22,7 @@ pub fn check(servers: &[Server], is_table: bool) -> Result<(), LocalizedText> {
             return Err(of_line(line, NodeListProblem::Inactive { state: state.to_string() }));
         }
     }
+
     let lacks_port = |it: &Server| it.node.port.is_none() && !it.node.host.starts_with('/');
     // As in `Total:3`, or after half of the sign of a comment.
     let is_odd =
@@ -30,6 +31,7 @@ pub fn check(servers: &[Server], is_table: bool) -> Result<(), LocalizedText> {
     // A word with a number, such as `r1`, is a rack even if no other server has one.
     let may_be_remark =
         |it: &&Server| last_word(it).is_some_and(|word| !word.contains(char::is_numeric));
+
     let (server, cause) = if let Some(server) = heading(servers).or_else(|| only(servers, is_odd)) {
         (server, localized!("is unlike the other servers", "与其他服务器的写法不同"))
     } else if let Some(server) = only(servers, lacks_port) {
@@ -39,6 +41,7 @@ pub fn check(servers: &[Server], is_table: bool) -> Result<(), LocalizedText> {
     } else {
         return Ok(());
     };
+
     let name = server.address();
     let text = localized!(
         "\"{name}\" {}: write it like the others, or put # before it",

@@ -232,6 +232,7 @@ impl Rewriter<'_> {
             wait64: indices.added_import(Call::Wait64),
             notify: indices.added_import(Call::Notify),
         };
+
         let mut reader = wasmparser::BinaryReader::new(code, 0);
         let mut output = Vec::with_capacity(code.len());
         while !reader.eof() {

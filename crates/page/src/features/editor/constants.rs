@@ -51,6 +51,7 @@ fn control(props: &ConstantsProps, constant: &Constant) -> Option<Html> {
     let id = format!("const-{}", constant.name);
     let label = format!("const-{}-name", constant.name);
     let name = constant.name.clone();
+
     let set = ui
         .send
         .reform(move |value| Msg::Editor(EditorMsg::ConstantSet { name: name.clone(), value }));
@@ -81,5 +82,6 @@ fn control(props: &ConstantsProps, constant: &Constant) -> Option<Html> {
             />
         }
     };
+
     Some(html! { <span><label id={label} for={id}>{ &constant.name }</label>{ input }</span> })
 }

@@ -121,6 +121,7 @@ pub fn param_field(ui: &UiContext, setting: &Setting) -> Html {
         html! { <option value={offer.clone()} selected={offer == value}>{ words }</option> }
     });
     let changed = move |value| Msg::Edit(EditMsg::ParamChanged { key, value });
+
     match param.spec.kind {
         ParamKind::Number { min, max } if is_field(param) => {
             // The browser has checked the range, and accepts spellings such as `1e2` and `020`.

@@ -77,6 +77,7 @@ fn use_rule(props: &RuleProps) -> Html {
     let setting = &props.setting;
     let Setting { param, value, offered, unused_with } = setting;
     let spec = param.spec;
+
     let frame = use_node_ref();
     {
         let frame = frame.clone();
@@ -89,6 +90,7 @@ fn use_rule(props: &RuleProps) -> Html {
     }
     let title = ui.t(param.title);
     let help = glossary::help(ui, anchor_of(title, ui.lang));
+
     if param.is_list {
         return html! {
             <div ref={frame} class={classes!("rule", props.shown.then_some("shown"))}>
@@ -99,12 +101,14 @@ fn use_rule(props: &RuleProps) -> Html {
             </div>
         };
     }
+
     let kept = !param.is_off(value);
     let is_default = *value == spec.default;
     // Switching off picks the first way to break the rule.
     let other = offered.iter().find(|value| param.is_off(value)).cloned();
     let flipped = if kept { other } else { Some(spec.default.to_string()) };
     let flip = flipped.map(|value| ui.on_click(EditMsg::ParamChanged { key: spec.key, value }));
+
     let meaning = ui.t(param.meaning).to_string();
     let words = match unused_with {
         Some((mode, value)) => {
@@ -114,6 +118,7 @@ fn use_rule(props: &RuleProps) -> Html {
         None => value_words(ui.lang, param, value),
     };
     let is_quorum = matches!(spec.kind, ParamKind::Quorum { .. });
+
     rule_row(RuleRow {
         key: spec.key,
         is_kept: kept,

@@ -37,11 +37,13 @@ fn use_ask(props: &AskProps) -> Html {
     let cluster = &props.cluster;
     let forms = &props.forms;
     let TimedRequest { at, node, word } = props.start;
+
     // A `RefCell` rather than state, because Enter changes a field and submits the form before the
     // next render.
     let entered: Rc<RefCell<Draft>> =
         use_mut_ref(|| Draft::of(forms.of(cluster, node), node, word));
     let redraw = use_force_update();
+
     let submit = {
         let (ui, entered) = (ui.clone(), entered.clone());
         Callback::from(move |event: SubmitEvent| {
@@ -53,6 +55,7 @@ fn use_ask(props: &AskProps) -> Html {
             }
         })
     };
+
     let draft = &entered.borrow().clone();
     let hint = if draft.form.write(&draft.entries).is_some() { draft.form.hint } else { TOO_LONG };
     let on_change = Callback::from(move |changed| {
@@ -61,6 +64,7 @@ fn use_ask(props: &AskProps) -> Html {
     });
     let asked = &Vec::from_iter(props.asked.iter().map(|request| request.word));
     let sentence = RequestSentence { ui, cluster, forms, draft, asked, on_change };
+
     html! {
         <form onsubmit={submit} class="form">
             <p class="what asked">{ sentence.draw() }</p>

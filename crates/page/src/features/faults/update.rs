@@ -240,6 +240,7 @@ pub fn move_across_partition(model: &mut Model, node: NodeId) -> Vec<Cmd> {
         in_script(run, TimedFault { at, fault: Fault::Partition { side: side.to_vec() } })
     };
     let latest = model.runs[0].edited().faults.iter().rfind(|timed| timed.at <= now);
+
     let open = model
         .selection
         .collected
@@ -247,16 +248,19 @@ pub fn move_across_partition(model: &mut Model, node: NodeId) -> Vec<Cmd> {
         .filter(|(at, side)| latest == Some(&partition(*at, side)) && now <= *at + 1);
     let (at, mut side) = open.unwrap_or((now, Vec::new()));
     let replaced = partition(at, &side);
+
     match side.binary_search(&node) {
         Ok(position) => drop(side.remove(position)),
         Err(position) => side.insert(position, node),
     }
     let divides = (1..run.cluster.nodes.len()).contains(&side.len());
     let new = partition(at, &side);
+
     if at < run.playhead.time {
         playback::update::seek(model, at);
     }
     model.playback.playing = false;
+
     let change = |scenario: &mut Scenario| {
         scenario.faults.retain(|timed| *timed != replaced);
         if divides {
@@ -264,6 +268,7 @@ pub fn move_across_partition(model: &mut Model, node: NodeId) -> Vec<Cmd> {
         }
     };
     let mut cmds = edit_and_grow(model, |scenario| keeping_twins(scenario, change));
+
     model.selection.collected = Some((at, side));
     cmds.push(Cmd::Page(PageCmd::KeepFocus));
     cmds

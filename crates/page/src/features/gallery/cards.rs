@@ -19,11 +19,13 @@ pub fn cards(ui: &UiContext, topics: &[Topic], seen: &str) -> Html {
         let status = (progress.seen > 0).then(|| strings::way(&progress, ui.lang));
         Some(link(ui, address, picture, texts, status))
     };
+
     let of_protocols = CARDS.iter().filter_map(|card| {
         of_path(&path_through(card.protocols, topics), card.picture, [card.title, card.text])
     });
     let texts = [strings::EXPERIMENTS, words::EXPERIMENTS_TEXT];
     let of_experiments = of_path(&experiments(topics), icons::EXPERIMENTS, texts);
+
     let of_tasks = [
         (
             EXERCISES,
@@ -42,6 +44,7 @@ pub fn cards(ui: &UiContext, topics: &[Topic], seen: &str) -> Html {
         let status = (progress.seen > 0).then(|| strings::solved(&progress, ui.lang));
         link(ui, section_address(section), picture, texts, status)
     });
+
     let texts = [words::MORE_TOPICS, words::MORE_TOPICS_TEXT];
     let more = link(ui, section_address("own.isolation"), icons::CHAIN, texts, None);
     let of_topics = of_protocols.chain([more]);

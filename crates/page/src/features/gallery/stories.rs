@@ -51,12 +51,14 @@ pub fn stories(ui: &UiContext, model: &Model, loaded: LoadedViews) -> Html {
 fn use_stories(props: &StoriesProps) -> Html {
     let StoriesProps { ui, seen, section, came_from } = props;
     let platform = ui.platform.clone();
+
     use_effect_with((section.clone(), *came_from), move |(section, story)| match story {
         _ if section == EXERCISES => {}
         _ if !section.is_empty() => platform.jump_to(&section_id(section)),
         Some(story) => platform.focus(&format!("story-{story}")),
         None => {}
     });
+
     let mut topics = topics();
     if section == EXERCISES {
         return html! { <main class="exercises">{ exercise_page(ui, &topics, seen) }</main> };
@@ -64,6 +66,7 @@ fn use_stories(props: &StoriesProps) -> Html {
     let place = |id| ORDER.iter().position(|known| *known == id).unwrap_or(ORDER.len());
     topics.sort_by_key(|topic| (group_of(topic), topic.id == OWN, place(topic.id)));
     let path = |topic: &Topic| path(props, topic);
+
     html! {
         <main>
             <header class="stories-head">
@@ -119,12 +122,15 @@ fn path(props: &StoriesProps, topic: &Topic) -> Html {
     // is a step of its path.
     let alone = std::slice::from_ref(topic);
     let apart = if topic.id == OWN { [exercises(alone), designs(alone)].concat() } else { vec![] };
+
     let path: Vec<&Story> =
         topic.of_kind(Kind::Path).filter(|story| !apart.contains(story)).collect();
     let progress = Progress::of(&path, seen);
+
     let steps = path.iter().zip(1..);
     let steps = steps.map(|(story, step)| tile(props, story, Some(step), progress.next));
     let more: Vec<&Story> = topic.of_kind(Kind::More).collect();
+
     let action = if progress.is_under_way() { words::CONTINUE } else { words::START };
     html! {
         <section class="family path" id={section_id(topic.id)} tabindex="-1">

@@ -137,6 +137,7 @@ fn breadcrumb(props: &HeaderProps) -> Html {
             <span class="tag alarm">{ &props.tag }</span>
         }
     };
+
     // A run without a title of its own has the protocol's name.
     let title =
         if props.title == props.protocol { props.ui.t(words::CUSTOM_RUN) } else { &props.title };
@@ -148,12 +149,14 @@ fn breadcrumb(props: &HeaderProps) -> Html {
             <b>{ title }</b>
         </>
     };
+
     let class = classes!("quiet", "pick");
     let is_long = if narrow {
         TITLE_FONT.width(title) > PHONE_TITLE_WIDTH
     } else {
         TITLE_FONT.width(title) + TITLE_FONT.width(&props.protocol) > BREADCRUMB_WIDTH
     };
+
     html! {
         <div class={classes!("crumb", is_long.then_some("long"))}>
             { (!narrow).then(|| protocol(props)) }

@@ -56,9 +56,11 @@ struct Listbox<'a> {
 pub fn results(ui: &UiContext, state: &SearchState, active_row: &NodeRef) -> SearchResults {
     let docs = ui.platform.docs();
     let scope = if docs.is_some() { Scope::Everything } else { Scope::WithoutDocs };
+
     let index = INDEX.get_or_init(Index::new);
     let answer = index.search(&state.query, scope);
     let lists = lists(&answer, state.is_expanded);
+
     let listbox = Listbox {
         ui,
         excerpts: index.excerpts(&state.query),
@@ -72,6 +74,7 @@ pub fn results(ui: &UiContext, state: &SearchState, active_row: &NodeRef) -> Sea
         groups.push(listbox.group(list, count));
         count += list.option_count();
     }
+
     let options = html! {
         <>
             <style>{ STYLES }</style>
@@ -162,6 +165,7 @@ impl Listbox<'_> {
             Target::Docs(section) => Some(sentences::chapter(self.docs, ui.t(section), ui.lang)),
             Target::FilePicker => None,
         };
+
         let send = ui.send.clone();
         let picks_file = address.is_none();
         let on_click = Callback::from(move |_: MouseEvent| {
@@ -170,6 +174,7 @@ impl Listbox<'_> {
                 send.emit(Msg::FileAsked);
             }
         });
+
         let fit = match hit.fit {
             Fit::Full => None,
             Fit::Partial => Some(words::PARTIAL),
@@ -178,6 +183,7 @@ impl Listbox<'_> {
         let labels = [ui.t(entry.context), ui.t(kind_name(entry.kind))];
         let labels: Vec<&str> = labels.into_iter().filter(|label| !label.is_empty()).collect();
         let is_section = matches!(entry.target, Target::Docs(_));
+
         html! {
             <a
                 id={option_id(position)} role="option" tabindex="-1" href={address}

@@ -46,23 +46,28 @@ pub fn menu(context: &RenderContext) -> Html {
 fn items(props: &MenuProps) -> Html {
     let ui = &props.ui;
     let topics = topics();
+
     let is_open = |id: &str| Some(id) == props.story;
     let has_story = |topic: &&Topic| topic.stories.iter().any(|story| is_open(story.id));
     let of_script = props.story.and_then(|id| sandbox_of(frozen::original(id).unwrap_or(id)));
     let protocol = of_script.map_or(props.protocol, |sandbox| sandbox.topic);
     let of_protocol = || topics.iter().find(|topic| topic.id == protocol);
     let topic = topics.iter().find(has_story).or_else(of_protocol);
+
     let mut stories = Vec::from_iter(topic.into_iter().flat_map(|topic| &topic.stories));
     stories.retain(|story| matches!(story.kind, Kind::Path | Kind::More));
     let mut failures = props.failures.clone();
     failures.retain(|(_, name)| stories.iter().all(|story| ui.t(story.title) != ui.t(*name)));
+
     let stories = stories.iter().map(|story| {
         let current = is_open(story.id).then_some("page");
         let href = format!("#{}", story.id);
         html! { <a {href} aria-current={current}>{ ui.t(story.title) }</a> }
     });
+
     let sandbox = topic.map_or(props.protocol, |topic| topic.id);
     let sandbox = of_script.or(sandbox_of(sandbox)).map_or(listed(sandbox), |it| it.name);
+
     html! {
         <>
             { source(ui, props.source) }

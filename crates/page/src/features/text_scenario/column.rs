@@ -71,6 +71,7 @@ fn scenario(context: &RenderContext) -> Html {
     let RenderContext { ui, model, .. } = *context;
     let Some(last) = &model.text.last else { return Html::default() };
     let Some(reading) = Reading::of(last) else { return Html::default() };
+
     let props = Props {
         ui: ui.clone(),
         session: Session::of(model, true),
@@ -79,12 +80,14 @@ fn scenario(context: &RenderContext) -> Html {
         lit: lit_lines(context, reading),
         outcomes: outcomes(context, reading),
     };
+
     let warnings = reading.resolved.iter().flat_map(|it| &it.warnings).map(|warning| {
         html! { <p>{ line_link(ui, warning.line) }{ ui.localized(&warning.message) }</p> }
     });
     let text = model.text.typed.as_ref().unwrap_or(&last.text);
     let copy = Msg::CopyAsked { text: block(text), what: Copied::Block };
     let is_copied = model.copied == Some(Copied::Block);
+
     html! {
         <>
             { memo(steps, props) }

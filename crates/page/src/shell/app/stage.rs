@@ -81,6 +81,7 @@ pub fn tools(context: &RenderContext) -> Html {
     let protocol = context.run.scenario.protocol;
     // Beside the cluster, these are only the way back to the ring.
     let of_ring = context.ring(|views| views.palette);
+
     let tools = if ring::views::is_shown(context) {
         Html::default()
     } else {
@@ -99,6 +100,7 @@ pub fn tools(context: &RenderContext) -> Html {
         )
     };
     let has_rules = context.run.cluster.params.iter().any(|param| param.spec.is_rule);
+
     html! {
         <>
             { of_ring }

@@ -34,11 +34,13 @@ pub fn install(window: &Window, store: &StoreHandle, browser: &Rc<Browser>) {
     let api = js_sys::Object::new();
     let store = &store.0;
     let listeners = ScriptListeners::new(store);
+
     add::<dyn Fn(String) -> Promise, _>(&api, "run", run);
     let shared = store.clone();
     add::<dyn Fn() -> JsValue, _>(&api, "getState", move || state(&shared));
     let frames: Rc<Frames> = browser.frames.clone();
     add::<dyn Fn() -> u32, _>(&api, "frames", move || frames.frames_worked());
+
     let shared = store.clone();
     add::<dyn Fn(f64), _>(&api, "seek", move |us: f64| {
         shared.dispatch(Msg::Playback(PlaybackMsg::SoughtTo { time: Time(us.max(0.0) as u64) }));
@@ -48,6 +50,7 @@ pub fn install(window: &Window, store: &StoreHandle, browser: &Rc<Browser>) {
         let events = events.as_f64().unwrap_or(1.0);
         shared.dispatch(Msg::Playback(PlaybackMsg::Stepped { events: events as i32 }));
     });
+
     let commands: [(&str, Command); 6] = [
         ("play", || Msg::Playback(PlaybackMsg::PlayedThrough)),
         // `embed.js` calls this at a click on the image, so a reader is there.
@@ -61,6 +64,7 @@ pub fn install(window: &Window, store: &StoreHandle, browser: &Rc<Browser>) {
         let shared = store.clone();
         add::<dyn Fn(), _>(&api, name, move || shared.dispatch(msg()));
     }
+
     let shared = store.clone();
     add::<dyn Fn(String), _>(&api, "setTheme", move |name: String| {
         shared.dispatch(Msg::Settings(SettingsMsg::ThemeSet { theme: theme(&name) }));
@@ -70,6 +74,7 @@ pub fn install(window: &Window, store: &StoreHandle, browser: &Rc<Browser>) {
         let lang = if name.starts_with("zh") { Lang::Zh } else { Lang::En };
         shared.dispatch(Msg::Settings(SettingsMsg::LangSet { lang }));
     });
+
     let shared = store.clone();
     add::<dyn Fn() -> JsValue, _>(&api, "getLink", move || match payload(&shared) {
         Some(payload) => JsValue::from_str(&payload),
@@ -77,6 +82,7 @@ pub fn install(window: &Window, store: &StoreHandle, browser: &Rc<Browser>) {
     });
     let shared = listeners.clone();
     add::<dyn Fn(JsValue) -> Promise, _>(&api, "load", move |what| shared.load(&what));
+
     let shared = store.clone();
     add::<dyn Fn() -> Promise, _>(&api, "getScenario", move || {
         let store = shared.clone();
@@ -95,6 +101,7 @@ pub fn install(window: &Window, store: &StoreHandle, browser: &Rc<Browser>) {
             Ok(JsValue::UNDEFINED)
         })
     });
+
     add::<dyn Fn(Function), _>(&api, "listen", move |listener| listeners.add(listener));
     let _ = js_sys::Reflect::set(window, &JsValue::from_str("splitbrain"), &api);
 }
@@ -210,6 +217,7 @@ fn state(store: &Store) -> JsValue {
     let problem = model.notices.problem.as_ref().map(|problem| problem.text.en.clone());
     let banner = model.notices.banner.as_ref().map(|banner| banner.en.clone());
     let is_english = model.settings.lang == Lang::En;
+
     let mut fields = vec![
         ("problem", text_or_null(problem)),
         ("banner", text_or_null(banner)),
@@ -223,6 +231,7 @@ fn state(store: &Store) -> JsValue {
         ("ending", ending(&model, model.side)),
         ("experiment", model.experiment().map_or(Json::Null, experiment)),
     ];
+
     if let Some(run) = model.run() {
         let player = run.player.borrow();
         let hash = model.finished().then(|| format!("{:016x}", model.trace_hash()));

@@ -97,6 +97,7 @@ fn keys(document: &Document, store: &Rc<Store>) {
     let pressed = by_pointer.clone();
     let page = document.clone();
     on(document, "pointerdown", move |_: Event| pressed.set(true));
+
     on(document, "keydown", move |event: KeyboardEvent| {
         // The scrubber takes the Page keys even at its end.
         let is_taken = event.default_prevented();

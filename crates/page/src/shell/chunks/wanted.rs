@@ -19,6 +19,7 @@ pub fn missing_chunks(model: &Model) -> Vec<&'static File> {
     if model.notices.failed_download.is_some() {
         return Vec::new();
     }
+
     let is_full = is_full_page(model);
     let has_problem = model.notices.problem.is_some();
     // A figure of the cluster alone has no lanes.
@@ -27,6 +28,7 @@ pub fn missing_chunks(model: &Model) -> Vec<&'static File> {
     // It has the code that says what faults change.
     let needs_editing = is_full || model.has_own_faults() || model.options.view == View::Table;
     let shows_run = matches!(model.place, Place::Run | Place::Start);
+
     let wanted = [
         (START.file, model.place == Place::Start),
         (GALLERY.file, model.place == Place::Gallery),
@@ -43,6 +45,7 @@ pub fn missing_chunks(model: &Model) -> Vec<&'static File> {
         (FIGURE.file, model.run().is_some() && needs_full_page(model)),
         (EDITING.file, has_problem || model.is_open() && needs_editing && VIEWING.file.is_here()),
     ];
+
     // This dialog lists every protocol.
     let mut missing = match model.dialog {
         Some(Dialog::Compare) => catalog::all_absent(),
@@ -50,6 +53,7 @@ pub fn missing_chunks(model: &Model) -> Vec<&'static File> {
     };
     let absent = wanted.iter().filter(|(file, is_wanted)| *is_wanted && !file.is_here());
     missing.extend(absent.map(|(file, _)| *file));
+
     if let Some((editing, run)) = EDITING.get().zip(model.run()) {
         missing.extend((editing.lesson_chunk)(run.edited()));
     }

@@ -229,12 +229,14 @@ fn narrate(store: &Store) -> bool {
         f64::INFINITY
     };
     let has_time = || spent_ms(store) < limit_ms;
+
     let explain = EDITING.get().map(|chunk| chunk.explain);
     let cmds =
         narrator::sync(&mut store.model.borrow_mut(), &mut unfinished_narrator, explain, &has_time);
     store.tasks.is_story_synced.set(unfinished_narrator.is_none());
     store.tasks.unfinished_narrator.replace(unfinished_narrator);
     cmds.into_iter().for_each(|cmd| run(store, cmd));
+
     if store.tasks.is_story_synced.get() {
         return true;
     }
@@ -243,6 +245,7 @@ fn narrate(store: &Store) -> bool {
     if before_ms < NARRATION_MS && store.tasks.narrated_ms.get() >= NARRATION_MS {
         store.show();
     }
+
     if !is_time_sliced && store.tasks.postponed.get() == 0 {
         postpone(store, follow_model);
     }

@@ -371,6 +371,7 @@ impl Acceptor {
         let Some(case) = self.cases.get_mut(&id) else { return };
         let members = case.transaction.members();
         let quorum = usize::from(config.quorum());
+
         let chosen = match &mut case.lead {
             Leadership::Collects(reports) if proposal.ballot.round == 0 => {
                 reports.insert(rank, proposal.value);
@@ -392,13 +393,16 @@ impl Acceptor {
             }
             _ => return,
         };
+
         let transaction = case.transaction;
         let Some(outcome) = config.outcome(chosen, members) else { return };
+
         fx.note(Note::Decides(id, outcome));
         self.end(transaction, outcome, fx);
         for at in members.iter() {
             fx.send(config.roles.participant(at), Message::Decision(transaction, outcome));
         }
+
         // Those who took part in a later ballot may be about to lead another.
         let later = proposal.ballot.round > 0;
         for acceptor in config.acceptor_ids(id).filter(|acceptor| later && *acceptor != me) {

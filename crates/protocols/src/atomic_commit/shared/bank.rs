@@ -357,6 +357,7 @@ impl Bank {
     pub(crate) fn rows_in(&self, terms: BankPolicy, at: u16, phrases: Phrases) -> StateRows {
         let mut facts: StateRows = Vec::new();
         facts.push(("accounts", self.balances_text(at, |_| true)));
+
         for part in self.parts.values() {
             match part.phase {
                 Phase::Waiting => {
@@ -381,6 +382,7 @@ impl Bank {
                 Phase::ReadOnly | Phase::Committed | Phase::Aborted => {}
             }
         }
+
         let ended = |phase: Phase| {
             let parts = self.parts.values().filter(|part| part.phase == phase);
             let ids: Vec<String> = parts.map(|part| part.transaction.id.to_string()).collect();

@@ -194,10 +194,12 @@ impl Observer {
     ) {
         self.evidence.0.begin(world);
         let (roles, all) = (config.roles(), 0..world.node_count());
+
         let kept = self.summary.0.take();
         let kept = if world.changed() == all || world.connectivity_changed() { None } else { kept };
         let changed = if kept.is_some() { world.changed() } else { all.clone() };
         let mut summary = kept.unwrap_or_else(|| Box::new(self.new_summary(config)));
+
         let stepped = roles.index(NodeId(changed.start))..roles.index(NodeId(changed.end));
         let stepped = stepped.start..stepped.end.min(roles.participants);
         for at in stepped.clone() {
@@ -211,6 +213,7 @@ impl Observer {
         for at in stepped.clone() {
             self.look_at_participant(config, world, at, &summary.banks[usize::from(at)], found);
         }
+
         self.look_across_participants(config, world, &summary.banks, found);
         if self.evidence.0.lacks(DURABILITY)
             && !self.evidence.0.lacks(NO_UNDO)
@@ -223,11 +226,13 @@ impl Observer {
         if world.changed() == all {
             return;
         }
+
         for at in stepped {
             let was_prepared = |id| self.fates.get(&id).is_some_and(|it| it.prepared.contains(at));
             summary.banks[usize::from(at)].settle(world, was_prepared);
         }
         found.extend(self.look_for_deadlock(&summary));
+
         if changed == all {
             let down = |node| Some(world.node(node)).filter(|at| at.state.is_none());
             let kinds = |node| down(node).map_or_else(Vec::new, |at| at.synced.latest_kinds());

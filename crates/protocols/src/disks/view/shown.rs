@@ -144,12 +144,14 @@ pub fn marks(array: &Disks, observed: &Observed<Disks>) -> Vec<ShownMark> {
         None if observed.findings.len() < FINDINGS_MAX => std::slice::from_ref(&array.initial),
         None => return Vec::new(),
     };
+
     let controller = observed.world.node(CONTROLLER);
     let job = match controller.state {
         Some(State::Controller(it)) => it.active.as_ref().map(|active| active.job),
         _ => None,
     };
     let is_writing = matches!(job, Some(Job::Client(_) | Job::Replay | Job::Resync));
+
     let mut marks = Vec::new();
     for disk in array.disks().iter() {
         let shard = array.shard(disk, observed.world, expected);

@@ -74,6 +74,7 @@ impl Disks {
         let value = contents.value(self.check);
         let is_right = expected.iter().any(|stripe| Some(stripe[disk.index()]) == value);
         let is_stale = world.node(CONTROLLER).synced.metadata().stale.contains(disk);
+
         let unavailable = |text| (text, ReadOutcome::Unavailable);
         let (reading, outcome) = match contents.word {
             None => unavailable(localized!("empty", "空盘")),
@@ -90,6 +91,7 @@ impl Disks {
                 (reading_text(self.check, word.bits(self.check)), outcome)
             }
         };
+
         let bits = contents.word.into_iter().flat_map(|word| {
             let bits = word.bits(self.check);
             (0..self.check.stored_bits()).map(move |place| Bit {
@@ -98,6 +100,7 @@ impl Disks {
             })
         });
         let newest = expected.last().map(|stripe| stripe[disk.index()]);
+
         Shard {
             node: disk.node(),
             name: self.shard_name(disk),

@@ -30,6 +30,7 @@ pub fn key_path(
     let position = digest.word(0);
     let (hash, slot) = (ring.hash.name(), slot_of(position));
     let hex: String = digest.bytes().iter().map(|byte| format!("{byte:02x}")).collect();
+
     let mut steps = vec![
         (localized!("key", "键"), key.to_string()),
         (localized!("{hash} digest", "{hash} 摘要"), hex),
@@ -50,10 +51,12 @@ pub fn key_path(
     } else if ring.algorithm == Algorithm::Modulo {
         steps.extend(remainder_steps(placing, slot));
     }
+
     let replicas = placing.list(position);
     let (owner, others) = replicas.split_at(replicas.len().min(1));
     steps.push((localized!("owner", "归属节点"), names(owner)));
     steps.push((localized!("other replicas", "其他副本"), names(others)));
+
     Some(KeyPath { name: key.to_string(), steps, position, replicas })
 }
 

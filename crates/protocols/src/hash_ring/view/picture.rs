@@ -489,6 +489,7 @@ impl HashRing {
             };
             changes.push(change);
         }
+
         let tenths = shown.changed_us / 100_000;
         let seconds = format!("{}.{} s", tenths / 10, tenths % 10);
         let changes = joined(changes, StaticText::new(", ", "，"));

@@ -29,6 +29,7 @@ pub fn forms() -> Vec<RequestForm> {
         offers,
     };
     let text = StaticText::new;
+
     let of_clients = [
         form(
             "p{0}",
@@ -69,6 +70,7 @@ pub fn forms() -> Vec<RequestForm> {
             vec!["m1x8000"],
         ),
     ];
+
     let of_operators =
         of_operators.map(|form| RequestForm { requester: Requester::Operator, ..form });
     of_clients.into_iter().chain(of_operators).collect()

@@ -38,10 +38,12 @@ pub fn observe(
     if all != 0 && (0..world.node_count()).any(|id| world.is_byzantine(NodeId(id))) {
         seen.skipped |= all;
     }
+
     let open = all & !(seen.broken | seen.undecided | seen.skipped);
     if open == 0 {
         return 0;
     }
+
     let steps = take_records(program, &mut seen.history, world).unwrap_or_else(|error| {
         step.fail(None, &error);
         seen.undecided |= open;
@@ -53,6 +55,7 @@ pub fn observe(
         let finding = Finding::worded(LocalizedText::new(FIRST_READ.en, FIRST_READ.zh));
         step.found.push(Observation::evidence(finding, &[HAS_READ]));
     }
+
     if !std::mem::take(&mut seen.history.is_due) && !seen.history.is_too_long() {
         return steps;
     }

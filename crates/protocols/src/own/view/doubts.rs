@@ -51,6 +51,7 @@ impl ScriptView for OwnProtocol {
                 text,
             }
         };
+
         let mut doubts = Vec::new();
         for misused in self.program.misused() {
             let text = not_boolean(quoted(script, misused.condition));
@@ -76,6 +77,7 @@ impl ScriptView for OwnProtocol {
             };
             doubts.push(doubt(cause, property, error.range, text));
         }
+
         let is_judged = script.reads_answers || !self.program.levels.is_empty();
         if !is_judged && let Some(range) = script.appearance.transactions_range {
             let text = localized!(

@@ -79,21 +79,25 @@ impl ProtocolView for OwnProtocol {
         let (program, script) = (&self.program, &self.program.script);
         let ids = || (0..self.nodes()).map(NodeId);
         let role = |id: NodeId| usize::from(script.role_of[id.index()]);
+
         let talk = |a: NodeId, b: NodeId| {
             script.talks_to(role(a), role(b)) || script.talks_to(role(b), role(a))
         };
         let pairs = ids().flat_map(|a| ids().filter(move |b| a < *b).map(move |b| (a, b)));
+
         let own = program.properties.iter().chain([&program.goal]);
         let own = own.map(|(property, text)| own_property(*property, program.fixed(text)));
         let mut properties: Vec<PropertyText> = own.collect();
         let runs = PropertyText { id: SCRIPT_RUNS_ID, ..PropertyText::new(SCRIPT_RUNS, RUNS_TEXT) };
         // The liveness goal is the last.
         properties.insert(program.properties.len(), runs);
+
         let is_judged = script.roles.iter().any(Role::is_client);
         if is_judged {
             let promises = clients::PROPERTIES.into_iter().filter(|text| text.property != PROGRESS);
             properties.splice(0..0, promises);
         }
+
         let kinds = (0..script.messages.len()).map(|kind| {
             let name = program.message(kind as u16).0;
             let declared = self.declared_class(name);
@@ -102,6 +106,7 @@ impl ProtocolView for OwnProtocol {
             MessageKind::new(name, hue, glyph)
         });
         let title = program.title;
+
         ClusterInfo {
             nodes: ids().map(|id| self.cluster_node(id)).collect(),
             links: pairs.filter(|(a, b)| talk(*a, *b)).collect(),
@@ -273,6 +278,7 @@ impl OwnProtocol {
     fn forms(&self) -> Vec<RequestForm> {
         let roles = &self.program.script.roles;
         let mut forms = Vec::new();
+
         if roles.iter().any(Role::can_write) {
             forms.push(RequestForm {
                 requester: Requester::Client,
@@ -295,12 +301,14 @@ impl OwnProtocol {
                 offers: vec!["read"],
             });
         }
+
         let by_node = named_forms::by_node(&self.program).unwrap_or_default();
         let named = roles.iter().filter_map(|role| by_node.own(NodeId(role.first)));
         let (open, named): (Vec<_>, Vec<_>) =
             named.flatten().cloned().partition(|form| form.text.starts_with('{'));
         // The first form that matches a word describes it, and one without a name matches any.
         forms.extend(named.into_iter().chain(open));
+
         let takes_any = |role: &Role| role.takes_words() && handlers(role).is_empty();
         if roles.iter().any(takes_any) || forms.is_empty() {
             forms.push(self.form());

@@ -31,10 +31,13 @@ impl OwnProtocol {
         let script = &self.program.script;
         let declared = script.appearance.table.as_ref()?;
         let [title, summary] = self.program.title_and_description(&declared.text);
+
         let mut table = Table { title, summary, phases: self.verdicts(checks), ..Table::default() };
+
         let (no_past, mut steps_left) = (Memory::default(), REACTION_STEPS_MAX);
         let mut view = View::new(&self.program, world, &no_past);
         view.prefers_memory = true;
+
         match interpreter::judge(script, &declared.condition, &view, &mut steps_left) {
             _ if view.has_read_past.get() => {
                 table.summary = localized!(

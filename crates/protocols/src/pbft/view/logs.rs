@@ -112,6 +112,7 @@ fn row<'a>(
         commit_index: is_up.then_some(executed),
         ..logs::empty(node).server
     };
+
     let length = executed.max(replica.last_accepted());
     let digest = |replica: &Replica, index: u32| {
         let accepted = || Some(replica.slots.get(&(replica.entered(), index))?.proposal()?.digest);
@@ -123,6 +124,7 @@ fn row<'a>(
     let known = replica.executed.common(committed);
     let agreeing = (known + 1..=length).take_while(|at| is_committed(digest(&replica, *at), *at));
     let committed = agreeing.last().unwrap_or(known);
+
     let entry = move |index| {
         let digest = digest(&replica, index);
         LogEntry {
@@ -141,6 +143,7 @@ fn row<'a>(
 fn tally(pbft: &Pbft, node: NodeId, replica: &Replica, slot: &Slot) -> Option<Tally> {
     let pre_prepare = slot.pre_prepare?;
     let (Proposal { sequence: at, digest, .. }, q) = (pre_prepare.body, pbft.quorum());
+
     let votes = match slot.is_prepared && pbft.rules.waits_for_commits {
         true => slot.matching(&slot.commits).collect::<Vec<_>>(),
         false => [pre_prepare].into_iter().chain(slot.matching(&slot.prepares)).collect(),
@@ -148,6 +151,7 @@ fn tally(pbft: &Pbft, node: NodeId, replica: &Replica, slot: &Slot) -> Option<Ta
     let who = names(pbft, votes.iter().map(|vote| vote.by).collect());
     let next = replica.executed.length() + 1;
     let me = pbft.name(node);
+
     let (headline, mut answer) = if at < next {
         (
             localized!("{me} has executed {digest} at {at}.", "{me} 已在序号 {at} 执行 {digest}。"),
@@ -189,6 +193,7 @@ fn tally(pbft: &Pbft, node: NodeId, replica: &Replica, slot: &Slot) -> Option<Ta
             ),
         )
     };
+
     if !replica.is_active() && at >= next {
         let view = replica.entered();
         answer = localized!(

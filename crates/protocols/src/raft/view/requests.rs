@@ -23,6 +23,7 @@ pub fn forms(raft: &Raft) -> Vec<RequestForm> {
         hint: StaticText::default(),
         offers: Vec::new(),
     };
+
     let lead = form(
         StaticText::new(
             "an operator tells {node} to {verb} to {0}",
@@ -63,6 +64,7 @@ pub fn forms(raft: &Raft) -> Vec<RequestForm> {
             "set{0}",
         )
     };
+
     let mut forms = shared::forms();
     for form in forms.iter_mut().filter(|form| form.text == shared::TIME_OUT) {
         form.sentence = StaticText::new("{node}’s election timeout fires", "{node} 选举超时");

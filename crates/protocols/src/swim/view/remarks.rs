@@ -30,6 +30,7 @@ pub fn goal_text(world: &dyn WorldView<Swim>, goal: Goal) -> LocalizedText {
     let nodes = || (0..world.node_count()).map(NodeId);
     let is_down: Vec<bool> = nodes().map(|node| world.node(node).state.is_none()).collect();
     let running = nodes().filter(|node| is_running(world, *node));
+
     let views: Vec<&Members> =
         running.filter_map(|node| Some(&world.node(node).state?.members)).collect();
     let dead_in = |view: &Members, down: bool| {
@@ -37,6 +38,7 @@ pub fn goal_text(world: &dyn WorldView<Swim>, goal: Goal) -> LocalizedText {
     };
     let (running, crashed) = (views.len(), is_down.iter().filter(|down| **down).count());
     let informed = views.iter().filter(|view| dead_in(view, true) == crashed).count();
+
     let text = match goal {
         Goal::Idle => localized!("no node has crashed", "没有节点崩溃"),
         _ if running == 0 => localized!("no node is running", "没有节点在运行"),
@@ -52,6 +54,7 @@ pub fn goal_text(world: &dyn WorldView<Swim>, goal: Goal) -> LocalizedText {
             "{running} 个运行中的节点里，有 {informed} 个已宣告所有崩溃的节点死亡"
         ),
     };
+
     match views.iter().any(|view| dead_in(view, false) > 0) {
         true => localized!(
             "{}, but some views list a live node as dead",

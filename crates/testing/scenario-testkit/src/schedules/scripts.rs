@@ -152,12 +152,14 @@ impl Script {
         let nodes = self.protocol.nodes();
         let healed_ms = healed.us() / 1_000;
         let period_ms = healed_ms / chance.pick(&[1, 1, 2, 8]);
+
         let times = (0..chance.between(2, 10)).map(|_| Time::from_ms(chance.between(2, period_ms)));
         let mut times: Vec<Time> = times.chain([healed + 5_000, healed + 6_000]).collect();
         times.sort();
         let requests = times.into_iter().zip(1..);
         scenario.requests =
             requests.filter_map(|(at, serial)| self.request(at, serial, chance)).collect();
+
         scenario.faults = vec![TimedFault { at: healed, fault: Fault::HealEverything }];
         for _ in 0..*chance.pick(&[0, 2, 6]) {
             let most_us = *chance.pick(&[5_000, 20_000, 100_000]);
@@ -168,6 +170,7 @@ impl Script {
                 self.add_tolerated(scenario, &[TimedFault { at, fault }]);
             }
         }
+
         let mut down = Vec::new();
         for _ in 0..*chance.pick(&[0, 0, 1, 3]) {
             let node = chance.node(nodes);

@@ -60,9 +60,11 @@ pub(super) fn run<P: Protocol>(
     let healed = setup.faults.iter().find(is_healing).map_or(Time(u64::MAX), |timed| timed.at);
     let timeout_us = setup.protocol.stall_timeout_us();
     let patience_us = (PATIENCE * timeout_us).max(PATIENCE_US_MIN);
+
     let (mut sim, mut observer) = (Simulation::new(&setup), P::Observer::default());
     let (mut verdict, mut found) = (Verdict::default(), Vec::new());
     let (mut goal, mut since, mut is_first) = (Goal::Idle, healed, true);
+
     while let Some(event) = sim.step(&setup) {
         let now = event.time;
         let node = event.kind.node().filter(|node| node.0 < setup.protocol.nodes());
@@ -95,6 +97,7 @@ pub(super) fn run<P: Protocol>(
             .clamp(now, healed + 4 * patience_us);
         }
     }
+
     let stall = match goal {
         _ if model.liveness == Liveness::Unclaimed => None,
         Goal::Possible => Some(STALL),

@@ -150,6 +150,7 @@ impl Fields<'_> {
     ) -> Result<Event, LocalizedText> {
         let [process, kind, function, key, value, time, index] = taken;
         let given = |form: Option<Form>| form.filter(|form| !matches!(form, Form::Nil));
+
         let process = given(process).map(|form| names.process(&form));
         let kind = kind.as_ref().and_then(Form::word).and_then(Kind::named);
         let function = given(function).map(|name| names.function(name, self));
@@ -159,6 +160,7 @@ impl Fields<'_> {
         let value = if kind == Some(Kind::Ok) { result.or(value) } else { value };
         let time = given(time).map(|form| self.clock.read(&form)).transpose();
         let index = given(index);
+
         let is_nemesis = process.as_deref() == Some(NEMESIS);
         let is_final = self.map.get(FINAL) == Some(&Form::Bool(true));
         if !is_nemesis {
@@ -167,6 +169,7 @@ impl Fields<'_> {
             }
             self.leave_out_unread(matches!(kind, Some(Kind::Invoke | Kind::Ok)));
         }
+
         let Some(kind) = kind.or(is_nemesis.then_some(Kind::Info)) else {
             let expected = LocalizedText::new(
                 "an event needs a :type of :invoke, :ok, :fail or :info, as in {\"process\": 0, \
@@ -187,6 +190,7 @@ impl Fields<'_> {
         };
         let time =
             if is_nemesis || self.source.ignores_times() { time.ok().flatten() } else { time? };
+
         Ok(Event {
             process,
             kind,
@@ -210,6 +214,7 @@ impl Fields<'_> {
             None => self.take(Field::Type)?,
             status => status,
         };
+
         let (function, value) = match self.map.remove(&["ops"]) {
             Some(accesses) => (Some("txn".to_string()), Some(accesses)),
             None => {
@@ -219,6 +224,7 @@ impl Fields<'_> {
         };
         let key = self.take(Field::Key)?;
         let result = self.take(Field::Result)?;
+
         let returned = returned.filter(|returned| call.is_some_and(|call| call <= *returned));
         let status = status.as_ref().and_then(Form::word).map(str::to_ascii_lowercase);
         let ending = match (status.as_deref(), returned) {
@@ -227,6 +233,7 @@ impl Fields<'_> {
             (Some("unknown" | "info"), _) => Some(Ending::Unknown),
             _ => None,
         };
+
         self.note_unread_input(function.as_deref().unwrap_or("txn"));
         self.leave_out_unread(matches!(ending, Some(Ending::Ok(_))));
         let (Some(call), Some(ending)) = (call, ending) else {
@@ -237,6 +244,7 @@ impl Fields<'_> {
                 "操作需要 \"call\" 和不早于它的 \"ret\"（调用与响应的时间或序号），以及 \"status\"：ok、fail 或 unknown"
             ));
         };
+
         let function = function_or_transaction(function, value.as_ref(), self.source)?;
         let output = result.or_else(|| value.clone());
         if value.is_none() && functions::needs_argument(&function) {
@@ -247,6 +255,7 @@ impl Fields<'_> {
         }
         let input = value.unwrap_or(Form::Nil);
         let output = output.unwrap_or(Form::Nil);
+
         Ok(CompleteOperation {
             process,
             function,

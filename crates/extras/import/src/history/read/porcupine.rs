@@ -46,12 +46,15 @@ impl CommonFields {
         if is_open {
             fields.map.remove(&["return"]);
         }
+
         let call = fields.time(Field::Call)?;
         let returned = fields.time(Field::Return)?;
+
         let input = fields.map.remove(&["input"]);
         let output = fields.map.remove(&["output"]);
         fields.map.remove(&["metadata"]);
         fields.leave_out_unread(!is_open);
+
         let Some(call) = call.filter(|call| is_open || returned.is_some_and(|end| *call <= end))
         else {
             return Err(localized!(
@@ -87,8 +90,10 @@ impl Calls {
         let mut statuses = errors(fields)?;
         let CommonFields { process, call, returned, input, output } = CommonFields::read(fields)?;
         let can_compare = FROM.iter().chain(&TO).any(|name| input.position(name).is_some());
+
         fields.map = input;
         let (function, key, input) = read_input(fields)?;
+
         let has_result = functions::has_result(&function);
         let is_cas = function == "cas";
         let mut result = None;
@@ -102,10 +107,12 @@ impl Calls {
             output => result = Some(output),
         }
         result = fields.take_as(Field::Result, &["value", "val", "result"])?.or(result);
+
         statuses.extend(errors(fields)?);
         if is_missing(fields, &function) {
             result = Some(Form::Nil);
         }
+
         let is_unknown = flag(&mut fields.map, &["unknown", "timeout"]) == Some(true);
         let returned = if is_unknown { None } else { returned };
         let mut meaning =
@@ -119,6 +126,7 @@ impl Calls {
         if meaning == Meaning::Ok {
             self.check_unread(&fields.map, &function)?;
         }
+
         fields.leave_out_unread(meaning == Meaning::Ok);
         let (ending, output) = match (returned, meaning) {
             (None, _) | (_, Meaning::Unknown) => (Ending::Unknown, Form::Nil),
@@ -141,6 +149,7 @@ impl Calls {
                 (Ending::Ok(at), Form::Nil)
             }
         };
+
         Ok(CompleteOperation {
             process,
             function,

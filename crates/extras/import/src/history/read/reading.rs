@@ -101,6 +101,7 @@ impl FileReader {
         let part = &self.parts[self.part];
         let content = &text[part.bytes.clone()];
         self.entries.begin_file();
+
         if content.trim().is_empty() {
             let name = &part.name;
             if self.parts.len() == 1 {
@@ -111,12 +112,14 @@ impl FileReader {
             self.entries.source.note(localized!("{name} is empty.", "{name} 是空的。"));
             return Ok(None);
         }
+
         let mut earlier = self.parts[..self.part].iter();
         if let Some(Part { name, .. }) = earlier.find(|one| text[one.bytes.clone()] == *content) {
             let problem =
                 localized!("the file has the same content as {name}", "文件内容与 {name} 相同");
             return Err(HistoryError::new(text, part.bytes.start, problem));
         }
+
         let format = self.entries.source.options.format;
         let cursor = match format {
             Some(Format::Log) => None,

@@ -59,6 +59,7 @@ impl ImportedHistory {
         let options = &self.source().options;
         let operations = &self.history.operations;
         let interface = self.source().interface();
+
         let mut notes = self.source().notes.clone();
         notes.extend(match self.model {
             Model::Lock if options.lock_has_owner => {
@@ -76,6 +77,7 @@ impl ImportedHistory {
             )),
             _ => None,
         });
+
         let completed = || operations.iter().filter(|one| matches!(one.end, End::Ok(_)));
         let observes = |one: &Operation| {
             let is_read = |form: &Form| access(form).is_some_and(|(name, ..)| is_read(name));

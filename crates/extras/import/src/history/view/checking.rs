@@ -65,6 +65,7 @@ impl Check<'_> {
             reported_ms: Cell::new(began_ms),
             operations: Cell::new([0, all, all]),
         };
+
         let poll = |progress| {
             let now_ms = (watch.now_ms)();
             running.report_progress(progress, now_ms);
@@ -73,6 +74,7 @@ impl Check<'_> {
         };
         let bytes = usize::try_from(u64::from(self.limits.megabytes) << 20).unwrap_or(usize::MAX);
         let budget = Budget::new(bytes.saturating_sub(history_bytes(self.history)), &poll);
+
         if self.model != Model::Transactions {
             self.decide_keys(&running, &budget);
             self.decide_across_keys(&running, &budget);
@@ -82,6 +84,7 @@ impl Check<'_> {
             running.verdicts.borrow_mut().stage = Stage::Levels;
             (watch.report)(&running.verdicts.borrow());
         }
+
         let mut verdicts = running.verdicts.borrow().clone();
         verdicts.levels = self.updated_levels(&verdicts, &budget);
         if let (Model::Transactions, Some(strongest)) = (self.model, verdicts.levels.first()) {

@@ -44,6 +44,7 @@ impl Evidence {
         };
         let mut may_have_written = false;
         let mut has_refusals = false;
+
         for operation in &history.operations {
             match operation.end {
                 End::Ok(_) => evidence.ok += 1,
@@ -64,6 +65,7 @@ impl Evidence {
                 may_have_written |= operation.end == End::Unknown;
             }
         }
+
         tally.has_success = evidence.ok > 0;
         // A store that holds values may refuse a comparison for a good reason.
         tally.expects_writes |=
@@ -71,6 +73,7 @@ impl Evidence {
         if may_have_written && !tally.has_written {
             tally.has_written = shows_a_write(history, model, choices);
         }
+
         functions.retain(|_, has_succeeded| !*has_succeeded);
         evidence.never_succeeded = functions.into_keys().cloned().collect();
         evidence.missing = tally.missing();

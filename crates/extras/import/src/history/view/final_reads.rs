@@ -59,10 +59,12 @@ pub(super) fn judge(key: &KeyCheck) -> Checked {
             _ => {}
         }
     }
+
     if reads.is_empty() {
         let open = Some(Open { cause: Cause::NoFinalRead, explained: None });
         return Checked { status: Status::NotDecided, open };
     }
+
     let decision = match Sums::of(sum, unknown, key.budget) {
         Err(cause) => Decision::Undecided(Undecided { cause, explained: None }),
         Ok(sums) => match reads.into_iter().filter(|(.., value)| !sums.contains(*value)).min() {

@@ -96,6 +96,7 @@ pub(super) fn judge_across_keys(check: &Check, budget: &Budget) -> Checked {
     let Check { history, model, setup, keys, .. } = *check;
     let initial = keys.iter().map(|(name, _)| setup.choices.initial_of(history, name.as_ref()));
     let mut values = Values::default();
+
     let decision = match model {
         Model::Register | Model::Lock => {
             let initial: Vec<_> = initial.map(|value| values.number(value)).collect();
@@ -124,6 +125,7 @@ pub(super) fn judge_across_keys(check: &Check, budget: &Budget) -> Checked {
         // Their levels ask for no order of the operations on different keys.
         Model::Set | Model::Counter | Model::Bank | Model::Transactions => Decision::Holds,
     };
+
     let chosen: Vec<usize> = (0..history.operations.len()).collect();
     let writer = ProofWriter {
         operations: &history.operations,

@@ -85,6 +85,7 @@ impl Judging {
             let answered = answer(one).unwrap_or(one.asked);
             one.asked.time_ns.is_some() && answered.time_ns.is_some()
         });
+
         let checked = verdicts.keys.iter().cloned().chain(std::iter::repeat(Checked::canceled()));
         let mut open_keys = BTreeMap::new();
         let keys = keys.into_iter().zip(checked).map(|((name, operations), checked)| {
@@ -92,6 +93,7 @@ impl Judging {
             Key { name, operations, standing: checked.status }
         });
         let keys = keys.collect();
+
         let mut judged = ImportedHistory {
             levels: levels::named(&setup.offered, verdicts),
             open_levels: verdicts.levels.iter().map(|level| level.open).collect(),
@@ -104,6 +106,7 @@ impl Judging {
             has_times,
             axis: Axis::default(),
         };
+
         let until = |key: &Key| judged.holds_until(key).map_or(u32::MAX, |place| place.event);
         let mut order: Vec<(u32, usize)> = judged.keys.iter().map(until).zip(0..).collect();
         order.sort_unstable();

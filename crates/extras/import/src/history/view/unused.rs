@@ -13,6 +13,7 @@ pub fn unused_options(judged: &ImportedHistory) -> Vec<(String, &'static str)> {
     let ignores = source.left_out.iter().any(|it| matches!(it.what, Omitted::Responses(_)));
     let mut initials =
         judged.keys.iter().map(|key| choices.initial_of(&judged.history, key.name.as_ref()));
+
     let flags = [
         ("--lock-owner", options.lock_has_owner && judged.model != Model::Lock, "without a lock"),
         (
@@ -40,11 +41,13 @@ pub fn unused_options(judged: &ImportedHistory) -> Vec<(String, &'static str)> {
     ];
     let flags = flags.into_iter().filter(|(_, is_unused, _)| *is_unused);
     let mut unused = Vec::from_iter(flags.map(|(name, _, why)| (name.to_string(), why)));
+
     for (index, (own, function)) in options.functions.iter().enumerate() {
         if !source.renamed.contains(&index) {
             unused.push((format!("--function {own}={function}"), "without such a function"));
         }
     }
+
     for name in &options.ignored_fields {
         let mut fields = source.left_out.iter().filter_map(|it| match &it.what {
             Omitted::Field(field) => Some(field),

@@ -125,6 +125,7 @@ pub fn to_json(linked: &TraceLink, options: &Options) -> String {
     let mut fields = vec![("v", Json::Whole(version(UPGRADES).into()))];
     fields.extend(source.origin.map(|origin| ("trace", Json::text(origin.name()))));
     fields.push(("name", Json::text(&source.name)));
+
     let texts = |texts: &[String]| Json::List(texts.iter().map(|text| Json::text(text)).collect());
     let rule = source.rule.as_ref();
     let files = source.files.iter().map(|file| {
@@ -135,6 +136,7 @@ pub fn to_json(linked: &TraceLink, options: &Options) -> String {
     });
     let options: Vec<_> =
         options.iter().map(|(setting, value)| (setting.name(), Json::text(value))).collect();
+
     let optional = [
         ("part", source.part.as_ref().map(|part| Json::text(part))),
         ("beside", source.beside.as_ref().map(|part| Json::text(part))),
@@ -149,6 +151,7 @@ pub fn to_json(linked: &TraceLink, options: &Options) -> String {
         ("options", (!options.is_empty()).then(|| Json::object(options))),
     ];
     fields.extend(optional.into_iter().filter_map(|(name, value)| Some((name, value?))));
+
     fields.push(("text", Json::text(&source.text)));
     Json::object(fields).to_string()
 }
@@ -196,14 +199,17 @@ pub fn from_json(text: &str) -> Result<(TraceLink, Options), FileError> {
     })?;
     let json = upgraded(json, UPGRADES)?;
     let fields = At::whole_file(&json).object(FIELDS)?;
+
     let text = |key: &str| fields.find(key).map(|at| at.text().map(str::to_string)).transpose();
     let list = |key: &str| fields.find(key).map_or(Ok(Vec::new()), |at| at.list());
     let unknown = || FileError::Shape { path: "trace".to_string(), expected: Shape::Text };
     let origin = |name: String| Origin::ALL.into_iter().find(|known| known.name() == name);
+
     let origin = text("trace")?.map(|name| origin(name).ok_or_else(unknown)).transpose()?;
     let rule = text("expression")?.map(|expression| {
         Ok::<Rule, FileError>(Rule { expression, delimiter: fields.text("delimiter")? })
     });
+
     let file = |at: At| {
         let file = at.object(&["name", "line"])?;
         Ok::<FileStart, FileError>(FileStart {
@@ -221,6 +227,7 @@ pub fn from_json(text: &str) -> Result<(TraceLink, Options), FileError> {
         by_time: fields.bool("time")?.unwrap_or(false),
         files: list("files")?.into_iter().map(file).collect::<Result<_, _>>()?,
     };
+
     let lanes = list("lanes")?.into_iter().map(|lane| lane.text().map(str::to_string));
     let linked = TraceLink {
         source,

@@ -143,6 +143,7 @@ impl Source {
         if bytes > TRACE_BYTES_MAX {
             return Err(TraceError::whole(Problem::TooLong { bytes, max: TRACE_BYTES_MAX }));
         }
+
         let text = self.unwrapped(options);
         let is_joined = self.files.len() > 1;
         let own =
@@ -150,11 +151,13 @@ impl Source {
         if let Some(file) = own {
             return self.read_file(&text, file, options);
         }
+
         let is_detected =
             self.origin.is_none() && self.rule.is_none() && options.get(Setting::Format).is_none();
         if is_joined && is_detected {
             self.check_formats(&text)?;
         }
+
         let report = Reporter::new(options, &self.files);
         let input = Input {
             text: &text,
@@ -164,6 +167,7 @@ impl Source {
             report: &report,
         };
         let read = formats::read(&input, self.origin);
+
         // States can't be joined, nor logs in which the same hosts start over: then each file is an
         // execution of its own.
         let is_apart = match &read {
@@ -181,6 +185,7 @@ impl Source {
         if is_joined && is_apart {
             return self.read_file(&text, 0, options);
         }
+
         let mut trace = read?;
         trace.left_out.first = trace.left_out.first.map(|error| self.located(error));
         trace.files.clone_from(&self.files);

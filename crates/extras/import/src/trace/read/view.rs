@@ -39,8 +39,10 @@ impl Trace {
         if lanes.is_empty() {
             lanes = (0..self.hosts.len() as u16).collect();
         }
+
         let mut lane_of = vec![None; self.hosts.len()];
         lanes.iter().zip(0_u16..).for_each(|(host, lane)| lane_of[usize::from(*host)] = Some(lane));
+
         let is_shown =
             |event: &u32| lane_of[usize::from(self.events[*event as usize].host)].is_some();
         let kept: Vec<u32> = match view.only {
@@ -50,10 +52,12 @@ impl Trace {
         let from = kept.partition_point(|event| *event < view.from);
         let from = from.min(kept.len().saturating_sub(view.max));
         let kept = &kept[from..kept.len().min(from.saturating_add(view.max))];
+
         let is_whole = kept.len() == self.events.len() && lanes.is_sorted();
         if is_whole && lanes.len() == self.hosts.len() {
             return None;
         }
+
         let mut part = self.of(kept);
         for event in &mut part.events {
             event.host = lane_of[usize::from(event.host)].unwrap_or_default();
@@ -75,6 +79,7 @@ impl Trace {
             let messages = Vec::new();
             return Trace { events, messages, ..self.without_events() };
         };
+
         let mut steps = 0;
         let mut latest = first.step;
         let renewed = |event: &u32| {
@@ -92,12 +97,14 @@ impl Trace {
         };
         let mut part =
             Trace { events: kept.iter().map(renewed).collect(), ..self.without_events() };
+
         let messages = match self.order {
             Order::Steps => self.kept_messages(kept),
             Order::Hosts => self.projected_messages(kept),
             Order::Named => self.nearest(kept, &mut part.events),
         };
         part.tie(messages);
+
         // Without some step, the others have other numbers, and the last need not lead to the loop.
         let last_step = |trace: &Trace| trace.events.last().map(|event| event.step);
         if last_step(&part) != last_step(self) {
@@ -158,10 +165,12 @@ impl Trace {
                 .filter_map(|by| Some(Message { from: inside(by.from)?, to: inside(by.to)? }))
                 .collect();
         }
+
         let mut known: Vec<Known> = Vec::with_capacity(places.len());
         let mut messages = Vec::new();
         // Indexed by the new positions of the kept events.
         let mut at_kept: Vec<Known> = Vec::new();
+
         for (at, place) in places.iter().enumerate() {
             let mut mine = Known::new();
             for cause in self.causes(first + at).filter(|cause| *cause as usize >= first) {

@@ -103,9 +103,11 @@ pub fn find(text: &str, name: Option<&str>) -> Result<Option<(Vec<Server>, Excer
     if others.is_empty() {
         return Ok(None);
     }
+
     let named = others.iter().position(|list| Some(&*list.name) == name);
     let list = others.remove(named.unwrap_or(0));
     let (first, last) = (list.servers[0].node.line as usize, list.lines[list.lines.len() - 1]);
+
     let is_rival = |other: &&List| {
         other.servers.len() == list.servers.len()
             && other
@@ -127,9 +129,11 @@ pub fn find(text: &str, name: Option<&str>) -> Result<Option<(Vec<Server>, Excer
     if let Some(doubt) = list.doubt.or(doubts::of_settings(&words, &list.servers)).or(rival) {
         return Err(doubt);
     }
+
     let mut left_out: Vec<usize> = others.iter().flat_map(|other| &other.lines).copied().collect();
     left_out.sort_unstable();
     left_out.dedup();
+
     let is_unknown = named.is_none() && !others.is_empty();
     let unknown_name = if is_unknown { name.map(String::from) } else { None };
     Ok(Some((list.servers, Excerpt { name: list.name, first, last, left_out, unknown_name })))

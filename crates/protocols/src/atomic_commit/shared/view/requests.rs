@@ -22,6 +22,7 @@ const FUNDS: StaticText = StaticText::new(
 pub fn forms(roles: Roles) -> Vec<RequestForm> {
     let account = |name| RequestField { name, entry: Entry::Choice(accounts(roles)) };
     let amount = || RequestField { name: AMOUNT, entry: Entry::Dollars };
+
     let mut forms = vec![
         RequestForm {
             requester: Requester::Client,
@@ -68,6 +69,7 @@ pub fn forms(roles: Roles) -> Vec<RequestForm> {
         forms.swap(0, 1);
         forms[0].offers = vec!["t1a2b3a20", "t3a1a2b20"];
     }
+
     let fits = |text: &&str| {
         RequestText::new(text).is_some_and(|text| roles.parse_request(NodeId(0), text).is_ok())
     };

@@ -67,15 +67,18 @@ pub(crate) fn assign(
     let is_gone = fixed.is_some() && report.given(Setting::Host) == Some(NODE);
     let given = columns.given(Setting::Host, &SPECIAL, report);
     let given = if is_gone { given.unwrap_or_default() } else { given? };
+
     let chosen = given.or(fixed.map(|path| vec![path.to_string()]));
     // Other usual fields stand in, as when several loggers write to one file.
     let others = if chosen.is_none() { candidates(columns, log.events.len()) } else { Vec::new() };
     let paths = chosen.unwrap_or_else(|| choose(log, columns, &others, peers, &report.files));
+
     report.assume(Setting::Host, &paths.join(","), &columns.choices(&SPECIAL));
     let unused = others.first().filter(|column| paths == [FROM_FILE] && column.varies());
     if let Some(Column { path, .. }) = unused {
         note_unused_host(path, report);
     }
+
     let files = file_lanes(&report.files);
     let file = |event: &LogEvent| file_of(event, &report.files);
     let is_journal = paths == [FROM_MESSAGE] && peers.has_directions(&log.events);
@@ -95,11 +98,13 @@ pub(crate) fn assign(
         let above = if event.is_untimed { hosts.last().copied().flatten() } else { None };
         hosts.push(name.map(|name| log.names.number(&name)).or(above));
     }
+
     // In a file with a single host, events that name none are its events too.
     let mut of_files: BTreeMap<usize, BTreeSet<u32>> = BTreeMap::new();
     for (event, host) in log.events.iter().zip(&hosts) {
         of_files.entry(file(event)).or_default().extend(*host);
     }
+
     let keeps_all = keeps_all || paths == [FROM_MESSAGE] || peers.has(&paths[0]);
     let mut hosts = hosts.into_iter();
     log.events.retain_mut(|event| {
@@ -176,6 +181,7 @@ fn choose(
     if let Some(column) = named_by_clocks(log, named.iter().copied().chain(columns.all())) {
         return one(&column.path);
     }
+
     let most = named.iter().map(|column| column.count).max().unwrap_or(0);
     let common: Vec<&Column> =
         named.iter().copied().filter(|column| column.count * 2 > most).collect();
@@ -183,6 +189,7 @@ fn choose(
     let varying = |is_weak: bool| {
         common.iter().copied().filter(fits).find(|column| is_named(&column.path, WEAK) == is_weak)
     };
+
     if files.len() > 1 && events.iter().all(|event| event.clock.is_empty()) {
         let refined = varying(false).map(|column| refined(events, column, &common));
         // The same node in every file: these are its rotated logs.
@@ -203,10 +210,12 @@ fn choose(
     if files.len() > 1 {
         return one(FROM_FILE);
     }
+
     let usual = || columns.all().iter().filter(fits).find(|column| peers.is_own(events, column));
     if let Some(column) = usual().or_else(|| varying(true)) {
         return one(&column.path);
     }
+
     let messages = events.iter().filter(|event| peers.has_both(event)).count();
     // A name that only some lines have may be that of a peer.
     match common.iter().find(|column| column.varies() || is_nearly_all(column.count, events.len()))
