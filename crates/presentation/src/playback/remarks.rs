@@ -2,7 +2,8 @@
 
 use splitbrain_base::lang::LocalizedText;
 use splitbrain_base::localized;
-use splitbrain_sim::protocol::Effect;
+use splitbrain_sim::protocol::{Effect, Protocol};
+use splitbrain_sim::recording::trace::{EventRecord, MessageRecord, Trace};
 
 use crate::note_text::{NoteContext, NoteText};
 use crate::playback::{Playback, on_event};
@@ -142,11 +143,9 @@ impl<P: ProtocolView> Playback<P> {
         on_event(notes, index).iter().take(REMARKS_MAX).map(move |(_, note)| {
             let trace = self.run.trace();
             let event = &trace.events[index as usize];
-            let received = match (event.category, event.message.get()) {
-                (EventCategory::Deliver, Some(id)) => trace.messages.get(id as usize),
-                _ => None,
-            };
-            let sender = received.and_then(|it| self.cluster.nodes.get(it.from.index()));
+            let received = delivered(trace, event);
+            let handled = delivered(trace, start_of_reaction(trace, event));
+            let sender = handled.and_then(|it| self.cluster.nodes.get(it.from.index()));
             let context = NoteContext {
                 node: event.node,
                 naming: self.naming(),
@@ -156,4 +155,26 @@ impl<P: ProtocolView> Playback<P> {
             self.protocol().note(note, &context)
         })
     }
+}
+
+fn delivered<'a, P: Protocol>(
+    trace: &'a Trace<P>,
+    event: &EventRecord,
+) -> Option<&'a MessageRecord<P>> {
+    let id = event.message.get().filter(|_| event.category == EventCategory::Deliver)?;
+    trace.messages.get(id as usize)
+}
+
+/// A reaction goes on after a forced write, in a later event than the one that began it.
+fn start_of_reaction<'a, P: Protocol>(
+    trace: &'a Trace<P>,
+    mut event: &'a EventRecord,
+) -> &'a EventRecord {
+    use EventCategory::{Lost, Pause, Resume, Synced, Tamper};
+    while matches!(event.category, Synced | Pause | Resume | Tamper | Lost)
+        && let Some(previous) = event.previous.get()
+    {
+        event = &trace.events[previous as usize];
+    }
+    event
 }

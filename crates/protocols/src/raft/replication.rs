@@ -310,6 +310,7 @@ impl Server {
             return;
         }
 
+        let held = self.held_entry(raft);
         let Role::Leader(leader) = &mut self.role else { return };
         let found = leader.followers.iter_mut().find(|follower| follower.id == from);
         let Some(follower) = found else { return };
@@ -348,9 +349,26 @@ impl Server {
         // change was waiting for.
         self.renew_lease(raft);
         self.advance_commit_index(raft, fx);
+        if let Some(entry) = self.held_entry(raft).filter(|entry| held != Some(*entry)) {
+            fx.explain(Note::HoldsCommit(entry));
+        }
         self.answer_confirmed_reads(raft, fx);
         self.send_timeout_now_if_ready(raft, fx);
         self.advance_membership_change(raft, fx);
+    }
+
+    /// The last entry of an earlier term that a quorum stores, and that rule 6 keeps uncommitted.
+    fn held_entry(&self, raft: &Raft) -> Option<Position> {
+        let Role::Leader(leader) = &self.role else { return None };
+        // Old entries travel with the no-op, and commit with it.
+        if raft.has_noop && !raft.sends_one {
+            return None;
+        }
+
+        let members = self.members(raft);
+        let index = leader.index_on(self.log.length(), |have| raft.is_quorum(members, have));
+        let term = self.log.term_at(index)?;
+        (index > self.commit && term != self.term).then_some(Position { term, index })
     }
 
     /// Commits up to the highest index that a quorum stores, if that entry is from the leader's own
@@ -367,10 +385,6 @@ impl Server {
         // `commit=counted` breaks rule 6: an entry of any term counts.
         let term = self.log.term_at(index);
         if term != Some(self.term) && raft.commit != Commit::Counted {
-            // Otherwise old entries travel with the no-op, and commit with it.
-            if index > self.commit && (!raft.has_noop || raft.sends_one) {
-                fx.explain(Note::HoldsCommit(Position { term: term.unwrap_or_default(), index }));
-            }
             return;
         }
         self.commit_and_apply(index, raft, fx);
