@@ -243,6 +243,8 @@ fn read_fault<'a>(line: &mut Line<'a>, kind: FaultKind, arguments: &str) -> Opti
     let count = |word: &str| word.parse::<u32>().ok().map(i128::from);
     for argument in arguments.split_whitespace() {
         match argument {
+            // The page makes a twin before anybody talks to it.
+            "NODES" if kind == FaultKind::Twin && line.peek(0).is_none() => {}
             _ if argument == "NODES" || arguments == "NODE" => nodes.extend(line.nodes(&["|"])?),
             "NODE" | "FROM" | "TO" => nodes.push(line.take(TokenKind::Node)?),
             "#N" => numbers.push(line.number(&|word| count(word.strip_prefix('#')?))?),

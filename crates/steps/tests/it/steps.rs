@@ -3,6 +3,7 @@
 use splitbrain_presentation::verdict::settling::{EndState, settling};
 use splitbrain_scenario::fault_table::{FAULTS, FaultParts};
 use splitbrain_scenario::link::faults::print_fault;
+use splitbrain_sim::fault::Fault;
 
 use crate::support::{played, resolved};
 
@@ -99,6 +100,13 @@ fn roles_are_those_at_the_step() {
     let scenario = resolved(text).scenario;
     let crashed = scenario.faults.iter().map(|it| FaultParts::of(&it.fault).numbers[0]);
     assert_eq!(Vec::from_iter(crashed), [3, 2, 4]);
+}
+
+#[test]
+fn a_twin_may_begin_without_a_side() {
+    let scenario = resolved(&format!("{PAXOS}; twin A1")).scenario;
+    let twin = &scenario.faults[0].fault;
+    assert!(matches!(twin, Fault::Twin { side, .. } if side.is_empty()), "{twin:?}");
 }
 
 #[test]
