@@ -161,8 +161,10 @@ fn delivered<'a, P: Protocol>(
     trace: &'a Trace<P>,
     event: &EventRecord,
 ) -> Option<&'a MessageRecord<P>> {
-    let id = event.message.get().filter(|_| event.category == EventCategory::Deliver)?;
-    trace.messages.get(id as usize)
+    match (event.category, event.message.get()) {
+        (EventCategory::Deliver, Some(id)) => trace.messages.get(id as usize),
+        _ => None,
+    }
 }
 
 /// A reaction goes on after a forced write, in a later event than the one that began it.
