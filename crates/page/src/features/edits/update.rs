@@ -394,8 +394,9 @@ pub fn commit(model: &mut Model, scenario: ValidScenario) -> Vec<Cmd> {
     // A seek that restores the playhead after the previous edit may still be in progress.
     let time = model.playback.seek_target.unwrap_or(before.playhead.time);
     model.edits.aimed_at = aimed_at(model);
+    let generation = model.generation;
     let cmds = replace(model, scenario.clone(), time, length_after_edit(model));
-    if model.notices.problem.is_some() {
+    if model.generation == generation {
         return cmds;
     }
     model.text.edited_run = None;
