@@ -88,7 +88,7 @@ export default [
       const note = await tab.until("the last note", () => {
         const page = document.getElementById("one").shadowRoot.querySelector("iframe").contentDocument;
         const parts = [...page.querySelectorAll(".figure .told text, .figure .try-next")];
-        return parts.map((part) => part.textContent).join(" ").match(/.*succeeds\..*crashes\..*Keep running/)?.[0];
+        return parts.map((part) => part.textContent).join(" ").match(/.*succeeds[.;].*crashes\..*Keep running/)?.[0];
       });
       assert.match(note, NEW_LEADER);
     },
