@@ -5,8 +5,8 @@
   const KEPT_LENGTH_MAX = 2e6;
 
   const element = /** @type {HTMLElement} */ (document.getElementById("splitbrain-content"));
-  /** @type {{query: string, fragment: string, files: {name: string, base64: string}[]}} */
-  const { query, fragment, files } = JSON.parse(element.textContent ?? "");
+  /** @type {{query: string, fragment: string, files: {name: string, base64: string}[], waits: boolean}} */
+  const { query, fragment, files, waits } = JSON.parse(element.textContent ?? "");
   element.remove();
 
   // After a reload, the address holds whatever the reader has changed or opened since.
@@ -19,9 +19,16 @@
   history.replaceState(null, "", address);
   if (files.length > 0) dropOnceStarted();
 
-  function dropOnceStarted() {
+  function isReady() {
     // An element with that id would be a property of the window, too.
-    if (!Object.hasOwn(window, "splitbrain")) {
+    if (!Object.hasOwn(window, "splitbrain")) return false;
+    if (!waits) return true;
+    const { link, problem } = Reflect.get(window, "splitbrain").getState();
+    return Boolean(link ?? problem);
+  }
+
+  function dropOnceStarted() {
+    if (!isReady()) {
       setTimeout(dropOnceStarted, POLL_MS);
       return;
     }

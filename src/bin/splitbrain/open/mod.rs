@@ -169,7 +169,7 @@ fn test_content(link: &RawInput, path: &str) -> Result<Content, CliError> {
         return Err(invalid(format!("{} is not a WebAssembly module", label(path))));
     }
     let name = Path::new(path).file_name().unwrap_or_default().to_string_lossy().into_owned();
-    Ok(Content::link(query_of(&text), &payload_of(&text)).with_files([(&name, &bytes)]))
+    Ok(Content::link(query_of(&text), &payload_of(&text)).with_module(name, bytes))
 }
 
 /// Several files are dropped on the page together. Overrides need a link.

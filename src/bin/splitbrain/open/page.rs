@@ -22,6 +22,8 @@ pub struct Content {
     query: String,
     fragment: String,
     files: Vec<File>,
+    /// Whether the files belong to the link, and so must not overtake it.
+    waits: bool,
 }
 
 #[derive(Serialize)]
@@ -32,7 +34,13 @@ struct File {
 
 impl Content {
     pub fn link(query: &str, payload: &str) -> Content {
-        Content { query: query.to_string(), fragment: format!("#{payload}"), files: Vec::new() }
+        let fragment = format!("#{payload}");
+        Content { query: query.to_string(), fragment, files: Vec::new(), waits: false }
+    }
+
+    /// Adds the module of the test that the link holds.
+    pub fn with_module(self, name: String, bytes: Vec<u8>) -> Content {
+        Content { waits: true, ..self.with_files([(&name, &bytes)]) }
     }
 
     /// Adds files, as names and contents, that are opened once the page shows the link.
