@@ -59,7 +59,9 @@ fn stderr(output: &Output) -> String {
 #[test]
 fn a_link_is_in_the_file_with_its_view_options() {
     let (_, content) = Folder::new().written("https://x.org/p/?t=140&lang=zh#paxos?n=5", "");
-    assert_eq!(content, json!({"query": "?t=140&lang=zh", "fragment": "#paxos?n=5", "files": []}));
+    let expected =
+        json!({"query": "?t=140&lang=zh", "fragment": "#paxos?n=5", "files": [], "waits": false});
+    assert_eq!(content, expected);
 }
 
 #[test]
