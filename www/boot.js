@@ -7,6 +7,7 @@ notStarted.remove();
 
 /** Nothing waits for the font, and its fallbacks fit. */
 function loadFont() {
+  if (document.fonts.size > 0) return;
   // Its addresses are in links and not in a style sheet, because bundlers rename its files.
   for (const { href, dataset } of document.querySelectorAll("link[data-font]")) {
     const face = new FontFace("Inter", `url("${href}")`, { weight: dataset.font, display: "swap" });
@@ -212,6 +213,8 @@ function awaitProgram() {
   const follow = () => {
     standIn.remove();
     showStandIn();
+    // The stand-in is the first picture, and its text would move if the font came with the program.
+    if (standIn.isConnected) loadFont();
     preload();
   };
   const observer = new MutationObserver(() => {
