@@ -216,10 +216,11 @@ fn leave_and_return(page: Page, way: u64) -> Page {
         }
         3 => {
             page.send(ExperimentMsg::Entered);
-            // A text with an error has no run to repeat.
+            // A text with an error has no run to repeat. Besides a misspelt step, that may be a
+            // restart whose crash was removed.
             let problem = page.model().notices.problem.clone();
             match problem {
-                Some(problem) => assert!(problem.text.en.contains("“crahs”"), "{problem:?}"),
+                Some(problem) => assert!(problem.text.en.starts_with("Line "), "{problem:?}"),
                 None => page.send(ExperimentMsg::Left { to: Exit::Write }),
             }
         }
