@@ -105,7 +105,7 @@ impl ValidScenario {
         &self.scenario
     }
 
-    /// A copy to change. It has to be checked again.
+    /// An editable copy of the scenario, which has to be validated again before it can run.
     pub fn to_scenario(&self) -> Scenario {
         (*self.scenario).clone()
     }

@@ -121,7 +121,7 @@ impl ValidExperiment {
         })))
     }
 
-    /// A copy to change. It has to be checked again.
+    /// An editable copy of the experiment, which has to be validated again before it can run.
     pub fn to_experiment(&self) -> Experiment {
         self.0.experiment.clone()
     }

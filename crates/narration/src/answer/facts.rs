@@ -30,7 +30,7 @@ pub(super) enum Kind {
     Answer,
     /// What a transaction reads.
     Read,
-    /// Nodes get in each other's way, in a deadlock or a livelock.
+    /// A deadlock or a livelock: nodes block or preempt each other, so that none gets anywhere.
     Impasse,
     Outcome,
     Leader,

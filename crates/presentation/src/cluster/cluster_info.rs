@@ -252,7 +252,7 @@ pub struct ParamText {
     pub spec: ParamSpec,
     pub title: StaticText,
     pub meaning: StaticText,
-    /// The choices to offer.
+    /// The values that a reader can pick for this parameter, each with its label.
     pub values: &'static [(&'static str, StaticText)],
     /// The values with which the rule counts as on. The default keeps it even if it is not listed.
     pub keeps: &'static [&'static str],

@@ -38,7 +38,7 @@ impl Content {
         Content { query: query.to_string(), fragment, files: Vec::new(), waits: false }
     }
 
-    /// Adds the module of the test that the link holds.
+    /// Adds the WebAssembly program that a link to a test needs. It opens after the link.
     pub fn with_module(self, name: String, bytes: Vec<u8>) -> Content {
         Content { waits: true, ..self.with_files([(&name, &bytes)]) }
     }

@@ -8,7 +8,7 @@ use crate::state::text_scenario::Origin;
 /// Fewer bytes than this are quicker to type again than to find among the drafts.
 const LOST_BYTES_MIN: usize = 8;
 
-/// The texts in the editors at one moment.
+/// A snapshot of the script and the scenario text, to tell later if an edit replaced most of one.
 pub struct Texts {
     script: Option<Text>,
     scenario: Option<Text>,
