@@ -41,9 +41,9 @@ async function record(tab, view) {
     await decoder.tracks.ready;
     await decoder.completed;
     const { frameCount, repetitionCount } = decoder.tracks.selectedTrack;
+    // The loop below closes it: Firefox hands out the same frame again.
     const { image: first } = await decoder.decode();
     const { displayWidth: width, displayHeight: height } = first;
-    first.close();
     const canvas = new OffscreenCanvas(width, height).getContext("2d", { willReadFrequently: true });
     const pixelsOf = (image) => (canvas.drawImage(image, 0, 0, width, height), canvas.getImageData(0, 0, width, height).data);
     const sums = new Set();
