@@ -69,6 +69,15 @@ fn a_lock_that_never_expires_shows_no_lease() {
 }
 
 #[test]
+fn a_violations_words_hide_no_entry_of_a_phones_logs() {
+    let player = finished(&open("raft.overwrite"));
+    let drawn = Drawn::new(&*player, Time::from_ms(1_160), Size::new(342.0, 304.0), Lang::En);
+    let words = drawn.marks[0].words.unwrap();
+    let mut entries = drawn.state.nodes.iter().flat_map(|node| &node.items);
+    assert!(!entries.any(|entry| entry.room.overlaps(&words)), "{words:?}");
+}
+
+#[test]
 fn rival_values_have_different_colours() {
     for (first, second) in [("apple", "blue"), ("red", "pink"), ("yellow", "orange"), ("a", "b")] {
         let player = finished(&open(&format!("paxos?q=5-0-{first}.200-1-{second}")));

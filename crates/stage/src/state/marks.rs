@@ -21,6 +21,8 @@ const HEIGHT: f64 = 15.0;
 /// way, and to cover a node or a value, which stays and becomes illegible.
 const COVERING_TEXT: f64 = 20.0;
 const COVERING_STATE: f64 = 400.0;
+/// The share of the words that may lie on state for them to stay at their outline.
+const COVERED_MAX: f64 = 1.0 / 3.0;
 
 #[derive(Clone, Debug, PartialEq)]
 pub struct Mark {
@@ -28,7 +30,8 @@ pub struct Mark {
     pub is_large: bool,
     pub is_violation: bool,
     pub outlines: Vec<Rect>,
-    /// The box of the eye and the words, which touches an outline; `None` if there is no outline.
+    /// The box of the eye and the words; `None` if there is no outline. It touches one, unless it
+    /// would hide state there.
     pub words: Option<Rect>,
 }
 
@@ -68,6 +71,14 @@ pub fn place_marks(contents: Contents, state: &State) -> Vec<Mark> {
         }
         if outlines.is_empty() && mark.is_violation {
             (outlines, best) = around_all(stage, size, &taken);
+        }
+
+        // Among a phone's rows, every edge may lie on values. The words then go below all rows.
+        let cost_max = COVERED_MAX * size.width * size.height * COVERING_STATE;
+        if best.is_some_and(|(cost, _)| cost > cost_max) {
+            let bottom = boxes.iter().map(|it| it.bottom + AROUND).fold(0.0, f64::max);
+            let columns = Vec::from_iter(outlines.iter().map(|it| Rect { bottom, ..*it }));
+            best = best_room(stage, size, &columns, &taken).filter(|it| it.0 <= cost_max).or(best);
         }
 
         let words = best.map(|(_, room)| room);
