@@ -41,7 +41,7 @@ async function record(tab, view) {
     await decoder.tracks.ready;
     await decoder.completed;
     const { frameCount, repetitionCount } = decoder.tracks.selectedTrack;
-    // The loop below closes it: Firefox hands out the same frame again.
+    // Left open: Firefox returns this same frame when the loop decodes frame 0.
     const { image: first } = await decoder.decode();
     const { displayWidth: width, displayHeight: height } = first;
     const canvas = new OffscreenCanvas(width, height).getContext("2d", { willReadFrequently: true });

@@ -21,7 +21,8 @@ const HEIGHT: f64 = 15.0;
 /// way, and to cover a node or a value, which stays and becomes illegible.
 const COVERING_TEXT: f64 = 20.0;
 const COVERING_STATE: f64 = 400.0;
-/// The share of the words that may lie on state for them to stay at their outline.
+/// The fraction of a caption's area that may cover nodes and values. A caption that would cover
+/// more moves away from its outline, to below all rows.
 const COVERED_MAX: f64 = 1.0 / 3.0;
 
 #[derive(Clone, Debug, PartialEq)]
@@ -30,8 +31,8 @@ pub struct Mark {
     pub is_large: bool,
     pub is_violation: bool,
     pub outlines: Vec<Rect>,
-    /// The box of the eye and the words; `None` if there is no outline. It touches one, unless it
-    /// would hide state there.
+    /// The box of the eye and the words; `None` if there is no outline. It touches an outline,
+    /// or stands below all rows if it would cover too much of the nodes and values there.
     pub words: Option<Rect>,
 }
 
