@@ -93,7 +93,7 @@ globalThis.splitbrainBoot = {
       // A figure's address stays as it is when its run is edited.
       if (link && url.searchParams.has("embed")) url.hash = link;
       if (events) {
-        for (const name of ["step", "autoplay"]) url.searchParams.delete(name);
+        for (const name of ["upto", "step", "autoplay"]) url.searchParams.delete(name);
         url.searchParams.set("t", time / 1000);
         if (playing) url.searchParams.set("autoplay", 1);
       }

@@ -115,8 +115,12 @@ export interface SplitBrainAttributes {
   hide?: string;
   /** The time to start at, in milliseconds. */
   t?: number | `${number}`;
+  /** As `t`, but before the events of that instant. */
+  upto?: number | `${number}`;
   /** The number of events to start after. */
   step?: number | `${number}`;
+  /** The key that a hash ring looks up. */
+  lookup?: string;
   /** The playback speed. */
   speed?: number | `${number}`;
   /** Plays as soon as it scrolls into view. */

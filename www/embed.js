@@ -10,7 +10,7 @@
   // The attributes of the element itself, and those that are display options of its frame.
   // Written by tools/options.mjs.
   const OWN = ["run", "label", "loading", "poster", "poster-dark", "height", "theme", "lang", "sandbox"];
-  const VIEW = ["ui", "view", "axis", "hide", "t", "step", "speed", "autoplay", "loop", "pause", "readonly", "motion", "keys"];
+  const VIEW = ["ui", "view", "axis", "hide", "t", "upto", "step", "lookup", "speed", "autoplay", "loop", "pause", "readonly", "motion", "keys"];
   // End of generated code.
   const METHODS = [
     "play", "pause", "step", "seek", "load", "inject", "keepRunning", "undo", "redo",
@@ -71,7 +71,7 @@
       .live :is(slot, img) { visibility: hidden; }
     }
     @media print {
-      /* The height that the code from Share reserves is that of a screen. */
+      /* The height that a `style` attribute reserves is that of a screen. */
       :host([height]) { height: auto !important; overflow: visible !important; }
       img { content: var(--printed); }
       button, progress, p, div:not(.reserved.live) iframe, .poster :is(slot, iframe), .reserved:is(.live, .link) slot { display: none; }

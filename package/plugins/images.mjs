@@ -178,7 +178,7 @@ function imageOf(attributes, page, needsImage) {
       ? `<source media="${media}" ${attribute("srcset", address)} ${size} />`
       : `<img ${attribute("src", address)} ${size} alt="${escaped(alt)}" />`;
   });
-  const start = [...options].filter(([name]) => name === "t" || name === "step");
+  const start = [...options].filter(([name]) => ["t", "upto", "step", "lookup"].includes(name));
   const link = `${page.site}${start.length ? "?" : ""}${new URLSearchParams(start)}#${run}`;
   // With a target, the routers of generators leave the click to the element.
   return `<a data-image="" href="${escaped(link)}" target="_self"><picture>${tags.join("")}</picture></a>`;

@@ -217,7 +217,8 @@ def image_html(attributes: dict[str, str], page: Page) -> str:
             tags.append(f'<img src="{address}" {size} alt="{escaped(image.alt)}" class="off-glb"{lazy} />')
     if not tags:
         return ""
-    start = urlencode({name: value for name, value in display_options(attributes).items() if name in ("t", "step")})
+    options = display_options(attributes).items()
+    start = urlencode({name: value for name, value in options if name in ("t", "upto", "step", "lookup")})
     link = f"{page.site}{'?' if start else ''}{start}#{link_parts(attributes['run'])[1]}"
     # With a target, the routers of generators leave the click to the element.
     return f'<a data-image="" href="{escaped(link)}" target="_self"><picture>{"".join(tags)}</picture></a>'

@@ -69,6 +69,15 @@ pub(crate) fn frames(playing: &Playing, still: &Frame) -> Vec<(Frame, f64)> {
         frames.push((first, if stands_still { stop_seconds } else { each }));
         frames.extend(moments[1..].iter().map(|at| (playing.frame_on_way(*at, &stops), each)));
     }
+
+    // What follows the last written note is the outcome of further steps, which it doesn't tell.
+    let last = playing.written_note(moment_at(player, playing.end));
+    let end = last.map(|note| moment_at(player, note.moment.time));
+    for (frame, _) in &mut frames[1..] {
+        if end.is_some_and(|end| frame.at.applied > end.applied) {
+            frame.note.clear();
+        }
+    }
     frames
 }
 

@@ -2,7 +2,7 @@
 
 use std::ops::RangeInclusive;
 
-use splitbrain_base::lang::Lang;
+use splitbrain_base::lang::{Lang, StaticText};
 use splitbrain_draw::figure::{FigureKind, THEMES, WIDTH};
 use splitbrain_experiment::plot::PlotKind;
 use splitbrain_experiment::statistics::Statistic;
@@ -58,6 +58,8 @@ pub struct Options {
     pub height: Option<u32>,
     /// Leaves out the player's transport.
     pub is_for_paper: bool,
+    /// Stands in place of the player's title.
+    pub caution: Option<StaticText>,
     /// One of [`THEMES`].
     pub theme: &'static str,
     pub lang: Lang,
@@ -77,6 +79,7 @@ impl Default for Options {
             width: WIDTH as u32,
             height: None,
             is_for_paper: false,
+            caution: None,
             theme: THEMES[0],
             lang: Lang::En,
             display: DisplayOptions::default(),

@@ -15,6 +15,7 @@ use splitbrain_narration::story::cues::{
 use splitbrain_narration::story::{figure_notes, telling_moment};
 use splitbrain_presentation::cluster::hidden::{Hidden, Sign};
 use splitbrain_presentation::events::lanes::Clients;
+use splitbrain_presentation::notes::Note;
 use splitbrain_presentation::player::{Moment, Player, moment_at};
 use splitbrain_presentation::text::words::property_name;
 use splitbrain_presentation::text::writer_names::named_note;
@@ -113,6 +114,9 @@ impl<'a> Playing<'a> {
         figure.rows_until = if scrolls { Time::ZERO } else { at.time };
         figure.shown = options.show.iter().copied().collect();
         figure.is_for_paper = options.is_for_paper;
+        if let Some(caution) = options.caution {
+            figure.title = caution.get(self.lang).to_string();
+        }
         for (drawn, side) in figure.sides.iter_mut().zip(&self.sides) {
             let scenario = if figure.has_rows { side.scenario } else { None };
             drawn.row = scenario.and_then(|scenario| rows::row(side.player, scenario));
@@ -276,6 +280,7 @@ impl<'a> Playing<'a> {
             shown: Default::default(),
             hidden: self.hidden(),
             axis: display.axis,
+            lookup: display.lookup.as_deref(),
             rows_until: end,
             is_picture_alone: display.is_picture_alone,
             is_for_paper: false,
@@ -375,16 +380,15 @@ impl<'a> Playing<'a> {
             && !self.hidden().has(Sign::Marks);
         let violation = is_listed.then(|| first_violation(self.sides[0].player, at, self.lang));
         let violation = violation.flatten().unwrap_or_default();
-        Frame { at, note: self.note(at), is_faded: false, violation }
+        let note = if self.is_outdated_at(at) { String::new() } else { self.note(at) };
+        Frame { at, note, is_faded: false, violation }
     }
 
     /// The frame of a moment on the way to the next stop. It has the note of that stop if that
     /// leads its scene. Otherwise a written note, which has been read, fades.
     pub fn frame_on_way(&self, at: Moment, stops: &[Time]) -> Frame {
         let frame = self.frame(at);
-        let Some(&next) = stops.iter().find(|stop| **stop > at.time) else {
-            return Frame { is_faded: self.is_outdated_at(at), ..frame };
-        };
+        let Some(&next) = stops.iter().find(|stop| **stop > at.time) else { return frame };
         if let Some(stop) = figure_notes::leading_note(self.narration, next) {
             let note = figure_notes::note_at(self.narration, stop, self.lang, self.sides[0].player);
             return Frame { note, ..frame };
@@ -392,13 +396,22 @@ impl<'a> Playing<'a> {
         Frame { is_faded: figure_notes::is_written_at(self.narration, at.time), ..frame }
     }
 
-    /// Whether a fault has followed the written note that is shown at a moment.
+    /// The latest note at a moment, if that is a written one.
+    pub(crate) fn written_note(&self, at: Moment) -> Option<&'a Note> {
+        let note = &self.narration.notes[figure_notes::index_at(self.narration, at)?];
+        note.by_author.then_some(note)
+    }
+
+    /// Whether a node or a link has failed or recovered since the latest written note, which may
+    /// then be false.
     fn is_outdated_at(&self, at: Moment) -> bool {
-        let note = figure_notes::index_at(self.narration, at).map(|it| &self.narration.notes[it]);
-        let faults = || self.sides[0].player.fault_outcomes().into_iter().filter_map(|it| it.event);
-        note.is_some_and(|note| {
-            note.by_author
-                && faults().any(|event| (note.moment.applied..at.applied).contains(&event))
+        let (Some(note), player) = (self.written_note(at), self.sides[0].player) else {
+            return false;
+        };
+        let mut faults = player.fault_outcomes().into_iter().filter_map(|it| it.event);
+        faults.any(|event| {
+            (note.moment.applied..at.applied).contains(&event)
+                && player.event_messages(event).0.is_none()
         })
     }
 }

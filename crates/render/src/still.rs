@@ -83,6 +83,7 @@ impl Still<'_> {
                 from,
                 axis: options.display.axis,
                 notes: &captions.notes,
+                lookup: options.display.lookup.as_deref(),
                 scenes: &captions.scenes,
                 read_timeline: None,
                 hidden: self.told.map(|(scenario, _)| scenario.story.hidden()).unwrap_or_default(),

@@ -128,6 +128,7 @@ pub fn render(args: &RenderArgs, out: &mut impl Write) -> Result<(), CliError> {
         width,
         height,
         is_for_paper: false,
+        caution: None,
         theme: THEMES[0],
         lang,
         display: DisplayOptions { axis: args.axis.or(display.axis), ..display },

@@ -72,6 +72,17 @@ export default [
     },
   },
   {
+    name: "plain HTML: under a strict policy, the style sheet reserves a figure's height",
+    tab: { width: 900, height: 600 },
+    async run(tab, { server }) {
+      const head = `<meta http-equiv="Content-Security-Policy" content="default-src 'self'; img-src data:"><link rel="stylesheet" href="${BASE}embed.css">`;
+      const html = `<!doctype html><html lang="en"><title>Post</title><link rel="icon" href="data:,">${head}<split-brain height="530"><pre>${TEXT}</pre></split-brain>`;
+      server.answers.unshift((path) => path === "/post.html" && html);
+      await tab.page.goto(`${tab.origin}/post.html`);
+      assert.deepEqual(await heightsWithLateScript(tab), [530]);
+    },
+  },
+  {
     name: "plain HTML: a figure out of view changes its height once, and prints whole and light",
     tab: { width: 900, height: 600 },
     async run(tab, { server }) {

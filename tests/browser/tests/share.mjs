@@ -54,7 +54,7 @@ export default [
       await openShare(tab, "paxos.duel?n=5");
       const [tag] = await code(tab, "<split-brain");
       // It reserves its height, and leads to the run where no script runs.
-      assert.match(tag, / height="\d+" style="[^"]+">\n<a href="[^"]+#paxos\.duel\?[^"]+">[^<]+<\/a>\n<\/split-brain>$/);
+      assert.match(tag, / height="\d+">\n<a href="[^"]+#paxos\.duel\?[^"]+">[^<]+<\/a>\n<\/split-brain>$/);
       await tab.goto("/blank.html");
       await tab.evaluate((html) => {
         document.body.innerHTML = html;

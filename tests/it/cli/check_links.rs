@@ -5,6 +5,7 @@ use std::path::PathBuf;
 
 use regex_lite::Regex;
 use splitbrain::scenario::scenario::ENGINE_EPOCH;
+use splitbrain::scenario::text::link_with_text;
 
 use crate::cli::commands::{printed, splitbrain};
 
@@ -30,6 +31,24 @@ fn checked(folder: &PathBuf, more: &[&str]) -> (bool, String) {
     let output = splitbrain(&arguments, "");
     let _ = fs::remove_dir_all(folder);
     (output.status.success(), String::from_utf8(output.stdout).expect("text"))
+}
+
+#[test]
+fn a_link_whose_text_has_an_error_is_broken() {
+    let text = "scenario commit n=2\nC1: transfer 30 from Checking to Savings\n";
+    let sealed = printed(&["link", "encode", "commit?n=2&q=0-0-t1a2b30"]);
+    for (step, holds) in [("", true), ("crahs C1", false), ("crash C7", false)] {
+        let link = link_with_text(sealed.trim(), &format!("{text}{step}\n"));
+        let html = format!("<split-brain run=\"{}\"></split-brain>", link.replace('&', "&amp;"));
+        let md = format!("[A](https://x.org/?upto=5#{link})\n\n```splitbrain\n{link}\n```\n");
+        let (is_fine, out) = checked(&folder("text", &[("a.html", &html), ("b.md", &md)]), &[]);
+        assert_eq!(is_fine, holds, "{out}");
+        assert_eq!(
+            out.matches("has an error in line 3").count(),
+            if holds { 0 } else { 3 },
+            "{out}"
+        );
+    }
 }
 
 #[test]

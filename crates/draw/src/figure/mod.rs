@@ -154,6 +154,8 @@ pub struct Figure<'a> {
     pub axis: Option<Axis>,
     /// The author's notes. They stand at their rows, and a ring looks up the keys of the latest.
     pub notes: &'a [Note],
+    /// The key that a ring looks up instead.
+    pub lookup: Option<&'a str>,
     /// The scenes of these notes. Their messages are drawn at their stops, and in the timeline.
     pub scenes: &'a [Scene],
     /// Where the frames of one run keep its timeline.

@@ -26,7 +26,10 @@ pub fn draw(
 ) -> Option<(Html, Size)> {
     let Figure { player, at, width, lang, .. } = *figure;
     let note = figure.notes.iter().rfind(|note| note.moment <= at);
-    let source = Source::at(player, at, note.map_or("", |note| &note.text.en), lang)?;
+    let mut source = Source::at(player, at, note.map_or("", |note| &note.text.en), lang)?;
+    if let Some(key) = figure.lookup {
+        source.look_up(player, at, key);
+    }
 
     let is_grid = shows_grid(player) && !figure.grid.shows_graph;
     let rows = if is_grid { None } else { Some(source.states.len()) };

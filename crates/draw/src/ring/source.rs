@@ -63,6 +63,13 @@ impl Source {
         })
     }
 
+    /// Looks up another key, in the ring and in those of a partition's sides.
+    pub(crate) fn look_up(&mut self, player: &dyn Player, at: Moment, key: &str) {
+        let beliefs = Beliefs::at(player, &self.view, at);
+        self.sides = Rc::new(side_rings(player, beliefs.as_ref(), Some(key), at));
+        self.key = player.ring().key_path(key, None, at).map(Rc::new);
+    }
+
     pub fn form(&self) -> Form {
         Form::of(self.view.has_points, !self.sides.is_empty())
     }

@@ -26,6 +26,7 @@ pub fn figure<'a>(
         is_compared: false,
         axis: None,
         notes: &[],
+        lookup: None,
         scenes: &[],
         read_timeline: None,
         shown: Default::default(),

@@ -208,7 +208,7 @@ pub fn reset_session(model: &mut Model, made: Option<Provenance>) -> Vec<Cmd> {
     model.playback.length = RunLength::default();
     model.grid = Default::default();
     model.ring.viewer = None;
-    model.ring.key = None;
+    model.ring.key = model.options.lookup.take();
 
     let timeline_view = match model.panels.timeline_view {
         TimelineView::Diagram => TimelineView::Diagram,

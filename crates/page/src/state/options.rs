@@ -1,6 +1,7 @@
 //! View options in the query of the address: how the page is shown, never what it shows.
 
 use splitbrain_base::lang::Lang;
+use splitbrain_render::display::parse_key;
 pub use splitbrain_render::display::{Start, parse_ms};
 use splitbrain_timeline::axis::Axis;
 
@@ -51,6 +52,8 @@ pub struct Options {
     pub readonly: bool,
     pub autoplay: bool,
     pub start: Option<Start>,
+    /// The key that the ring of the first run looks up.
+    pub lookup: Option<String>,
     pub speed: Option<f64>,
     pub looped: bool,
     /// Play stops at each note, even where the run is not shown as a story.
@@ -75,6 +78,7 @@ impl Default for Options {
             readonly: false,
             autoplay: false,
             start: None,
+            lookup: None,
             speed: None,
             looped: false,
             pauses_at_notes: false,
@@ -118,7 +122,8 @@ impl Options {
             ("lang", "zh") => self.lang = Some(Lang::Zh),
             ("readonly", _) => self.readonly = on,
             ("autoplay", _) => self.autoplay = on,
-            ("t" | "step", _) => self.start = Start::parse(key, value).or(self.start),
+            ("t" | "upto" | "step", _) => self.start = Start::parse(key, value).or(self.start),
+            ("lookup", _) => self.lookup = parse_key(value),
             ("speed", text) => {
                 let thousandths = parse_ms(text).map(|read| read.us() as f64);
                 self.speed = thousandths.filter(|read| *read > 0.0).map(|read| read / 1_000.0);

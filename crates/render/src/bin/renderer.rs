@@ -12,7 +12,7 @@ use std::ops::RangeInclusive;
 use serde::{Deserialize, Serialize};
 use serde_json::{Map, Value, json};
 use splitbrain_base::chunk;
-use splitbrain_base::lang::Lang;
+use splitbrain_base::lang::{Lang, StaticText};
 use splitbrain_catalog as catalog;
 use splitbrain_draw::figure::THEMES;
 use splitbrain_experiment::sweep::Sweep;
@@ -35,6 +35,10 @@ use splitbrain_scenario::scenario::Story;
 use splitbrain_scenario::text::link_with_text;
 use splitbrain_steps::Source;
 use splitbrain_timeline::axis::Axis;
+
+/// A picture stands in for its figure until a reader uses that, so it says what the figure will.
+const TEXT_ERROR: StaticText =
+    StaticText::new("This run’s text has an error", "这次运行的文本有错误");
 
 #[derive(Deserialize)]
 struct Request {
@@ -133,7 +137,7 @@ fn answer(Request { input, name, script, pictures }: Request) -> Result<Response
     let display =
         if name.is_none() { DisplayOptions::of_link(&input) } else { DisplayOptions::default() };
     let pictures = pictures.iter().map(|given| read_options(given, &display));
-    let pictures = pictures.collect::<Result<Vec<Options>, String>>()?;
+    let mut pictures = pictures.collect::<Result<Vec<Options>, String>>()?;
 
     let mut response = Response::default();
     let whole = name.as_deref().unwrap_or_default();
@@ -158,8 +162,11 @@ fn answer(Request { input, name, script, pictures }: Request) -> Result<Response
         }
     }
 
-    if let (InputKind::Link(link), Opened::Run(decoded)) = (&kind, &opened) {
-        response.warnings.extend(text_error(link, &decoded.scenario));
+    if let (InputKind::Link(link), Opened::Run(decoded)) = (&kind, &opened)
+        && let Some(error) = text_error(link, &decoded.scenario)
+    {
+        response.warnings.push(error);
+        pictures.iter_mut().for_each(|options| options.caution = Some(TEXT_ERROR));
     }
     let Some(subject) = subject(opened, &mut response)? else { return Ok(response) };
     // A reader who opens a diagram gets its text as it is written.

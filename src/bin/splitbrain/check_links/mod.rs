@@ -19,7 +19,7 @@ use splitbrain::scenario::text::{Diagnostic, header};
 use splitbrain_mermaid::detect::is_mermaid;
 use splitbrain_render::input::{InputKind, classify};
 use splitbrain_render::open::{Opened, named_file, open_file, open_link};
-use splitbrain_render::run::mismatch;
+use splitbrain_render::run::{mismatch, text_error};
 use splitbrain_steps::Resolved;
 
 use crate::check_links::files::Findings;
@@ -38,9 +38,9 @@ Examples:
 
 /// Check that the links in documentation still show the same runs
 ///
-/// Lists the links that no longer open or whose run has changed since they were made, and
-/// exits with 1 if there are any, or if a file with links can't be read. What a code block or a
-/// comment holds is not checked.
+/// Lists the links that no longer open, whose text has an error, or whose run has changed since
+/// they were made, and exits with 1 if there are any, or if a file with links can't be read. What
+/// a code block or a comment holds is not checked.
 #[derive(Args)]
 #[command(after_help = EXAMPLES)]
 pub struct CheckLinksArgs {
@@ -154,6 +154,9 @@ fn check(link @ Link { payload, file, .. }: &Link) -> Result<(), CliError> {
     };
     match opened.map_err(invalid)? {
         Opened::Run(decoded) => {
+            if let Some(error) = text_error(payload, &decoded.scenario) {
+                return Err(invalid(error));
+            }
             let sides = simulate(&decoded.scenario, Snapshots::Few, &Progress::hidden())?;
             of_runs(&sides).iter().for_each(|it| note(format!("{place}: {}", it.text.en)));
             let hash = comparison::trace_hash(&sides);

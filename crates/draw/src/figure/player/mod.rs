@@ -72,6 +72,8 @@ pub struct PlayerFigure<'a> {
     pub shown: HideableSet,
     pub hidden: Hidden,
     pub axis: Option<Axis>,
+    /// The key that a ring looks up, if somebody has chosen one.
+    pub lookup: Option<&'a str>,
     /// The time up to which the figure's height has room for rows. Later ones scroll.
     pub rows_until: Time,
     /// Empty if it has none.
@@ -125,6 +127,7 @@ impl PlayerFigure<'_> {
             from: Time::ZERO,
             axis: self.axis,
             notes: &self.sides[side].notes,
+            lookup: self.lookup,
             scenes: &self.sides[side].scenes,
             read_timeline: self.sides[side].read_timeline,
             hidden: self.hidden,

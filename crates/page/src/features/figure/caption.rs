@@ -81,6 +81,7 @@ fn caption(model: &Model, run: &Run) -> Caption {
     };
 
     let notes = story.notes();
+    let note = if text.is_empty() { None } else { note };
     let written = note.filter(|note| notes.get(*note).is_some_and(|note| note.by_author));
     let index = written.map(|note| notes[..note].iter().filter(|it| it.by_author).count());
     Caption { index, text }

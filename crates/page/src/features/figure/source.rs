@@ -68,6 +68,7 @@ impl Source {
         let display = DisplayOptions {
             start: model.options.start,
             axis: model.asked_axis(),
+            lookup: model.ring.key.clone(),
             view: view.to_string(),
             is_picture_alone: model.layer() == Layer::Diagram,
             hides_properties: model.options.hides("properties"),

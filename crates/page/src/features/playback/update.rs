@@ -177,6 +177,11 @@ pub(crate) fn go_to_start(model: &mut Model) {
         Some(Start::Step(step)) if step > run.events && !run.finished => return,
         Some(Start::Step(step)) => seek_event(model, step.saturating_sub(1)),
         Some(Start::At(time)) => seek(model, time),
+        Some(Start::UpTo(time)) if time >= run.simulated && !run.finished => return,
+        Some(start @ Start::UpTo(_)) => {
+            let moment = start.moment(&**run.player.borrow(), run.until());
+            return_to(model, moment);
+        }
         None => {}
     }
     model.options.start = None;

@@ -1,6 +1,7 @@
 //! The field beside the ring that looks up any key.
 
 use splitbrain_draw::memo::memo;
+use splitbrain_render::display::KEY_CHARS_MAX;
 use yew::prelude::*;
 
 use crate::features::ring::ring_tools;
@@ -9,9 +10,6 @@ use crate::state::msg::Msg;
 use crate::state::ring::RingMsg;
 use crate::ui::context::UiContext;
 use splitbrain_sim::protocol::NodeId;
-
-/// The most characters of a key, as in memcached.
-const KEY_CHARS_MAX: &str = "250";
 
 #[derive(PartialEq)]
 pub struct FieldProps {
@@ -48,7 +46,7 @@ pub fn key_field(FieldProps { ui, key, outside }: &FieldProps) -> Html {
 fn input((ui, shown): &(UiContext, String)) -> Html {
     html! {
         <input
-            name="followed" type="text" autocomplete="off" maxlength={KEY_CHARS_MAX}
+            name="followed" type="text" autocomplete="off" maxlength={KEY_CHARS_MAX.to_string()}
             aria-label={ui.t(words::FOLLOW)} placeholder="user:42" value={shown.clone()}
         />
     }

@@ -3,7 +3,7 @@
 use splitbrain_base::lang::Lang;
 use splitbrain_catalog as catalog;
 use splitbrain_presentation::player::Moment;
-use splitbrain_render::display::Start;
+use splitbrain_render::display::{Start, percent_encoded};
 use splitbrain_scenario::link;
 use splitbrain_sim::time::Time;
 
@@ -28,11 +28,17 @@ pub fn of_link(model: &Model, site: &Site, payload: &str) -> String {
         options.push(String::from("view=topology"));
     }
     options.extend(model.options.axis.map(|axis| format!("axis={}", axis.key())));
+    options.extend(linked_key(model).map(|key| format!("lookup={}", percent_encoded(key))));
 
     let lang = model.settings.lang;
     let preview = site.previews.as_deref().and_then(|folder| preview(folder, payload, lang));
     let mark = if options.is_empty() { "" } else { "?" };
     format!("{}{mark}{}#{payload}", preview.as_ref().unwrap_or(&site.page), options.join("&"))
+}
+
+/// The key that is looked up, if the run has a ring.
+pub fn linked_key(model: &Model) -> Option<&str> {
+    if model.has_ring() { model.ring.key.as_deref() } else { None }
 }
 
 /// The moment at which a link to the playhead opens.
@@ -70,13 +76,19 @@ pub fn is_at_end(model: &Model, run: &Run) -> bool {
     is_after_answer || run.playhead.time >= model.end_of(run)
 }
 
-/// The playhead by its time, or within an instant by its last event. The sides of a comparison
-/// have only their times in common.
+/// The playhead by its time, or within an instant by its last event.
 fn playhead(model: &Model, run: &Run) -> Start {
     let Moment { applied, time } = run.playhead;
+    if run.playhead == run.moment(time) {
+        return Start::At(time);
+    }
     let last = applied.checked_sub(1).and_then(|last| run.player.borrow().outline(last));
-    let is_in_instant = run.playhead != run.moment(time) && last.is_some_and(|it| it.time == time);
-    if is_in_instant && model.runs.len() == 1 { Start::Step(applied) } else { Start::At(time) }
+    match last {
+        // A link opens at the first side of a comparison, and counts its events.
+        Some(last) if last.time == time && model.side > 0 => Start::At(time),
+        Some(last) if last.time == time => Start::Step(applied),
+        _ => Start::UpTo(time),
+    }
 }
 
 /// Whether an address leads to its user's own computer.

@@ -157,6 +157,7 @@ fn embed_tab(props: &ShareProps) -> Html {
         title: props.title.clone(),
         // Measuring a figure for each frame would hold up playback.
         start: if props.is_playing { None } else { props.figure_start },
+        lookup: props.lookup.clone(),
         run: Some(props.embedded.clone()),
         copied: props.copied,
         theme: props.theme,

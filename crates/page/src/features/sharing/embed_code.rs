@@ -2,7 +2,7 @@
 
 use splitbrain_base::lang::StaticText;
 use splitbrain_mermaid::detect::{MARK, is_marked, is_sequence};
-use splitbrain_render::display::{DisplayOptions, Start};
+use splitbrain_render::display::{DisplayOptions, Start, percent_encoded};
 
 /// The formats of a figure's code.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -79,6 +79,8 @@ pub struct Figure<'a> {
     pub title: &'a str,
     pub shows: Shows,
     pub start: Option<Start>,
+    /// The key that its ring looks up.
+    pub lookup: Option<&'a str>,
     /// The height in px that is reserved for it. Without one, an element finds its own.
     pub height: Option<u32>,
 }
@@ -99,7 +101,7 @@ impl Figure<'_> {
             query += "&ui=player";
         }
         for (key, value) in self.options() {
-            query += &format!("&{key}={value}");
+            query += &format!("&{key}={}", percent_encoded(&value));
         }
         format!("{}?{query}&theme={theme}#{}", self.site, self.payload)
     }
@@ -116,6 +118,7 @@ impl Figure<'_> {
             options.push((key, value.to_string()));
         }
         options.extend(self.start.map(Start::option));
+        options.extend(self.lookup.map(|key| ("lookup", key.to_string())));
         options
     }
 
@@ -135,19 +138,18 @@ impl Figure<'_> {
         };
         let mut options = String::new();
         for (key, value) in self.options() {
-            options += &format!(" {key}=\"{value}\"");
+            options += &format!(" {key}=\"{}\"", escaped(&value));
         }
-        // The style keeps the figure's place until the script has arrived.
         if let Some(height) = self.height {
-            options += &format!(
-                " height=\"{height}\" \
-                 style=\"display:block;margin:1em 0;height:{height}px;overflow:auto\""
-            );
+            options += &format!(" height=\"{height}\"");
         }
 
+        // The style sheet keeps the figure's place until the script has arrived. A content security
+        // policy would block a `style` attribute.
         let folder = escaped(self.site.trim_end_matches(|it| it != '/'));
         format!(
             "<script src=\"{folder}embed.js\" async></script>\n\
+             <link rel=\"stylesheet\" href=\"{folder}embed.css\">\n\
              <split-brain{run} label=\"{title}\"{options}>\n\
              {content}\n</split-brain>"
         )
@@ -157,7 +159,7 @@ impl Figure<'_> {
     fn iframe(&self) -> String {
         format!(
             "<iframe src=\"{}\"\n  title=\"{}\" width=\"100%\" height=\"{}\" loading=\"lazy\"\n  \
-             style=\"border:0;color-scheme:light dark\" allow=\"fullscreen; clipboard-write\">\
+             frameborder=\"0\" allow=\"fullscreen; clipboard-write\">\
              </iframe>",
             escaped(&self.address("light")),
             escaped(self.title),
@@ -166,9 +168,13 @@ impl Figure<'_> {
     }
 
     fn markdown(&self) -> String {
-        let mut options = Vec::new();
+        // The line of a fence has no escapes, so a value that needs them goes into a link.
+        let (mut options, mut query) = (Vec::new(), String::new());
         for (key, value) in self.options() {
-            options.push(format!("{key}={value}"));
+            match percent_encoded(&value) {
+                encoded if encoded == value => options.push(format!("{key}={value}")),
+                encoded => query = format!("?{key}={encoded}"),
+            }
         }
         if let Some(height) = self.height {
             options.push(format!("height={height}"));
@@ -176,15 +182,15 @@ impl Figure<'_> {
         let info =
             if options.is_empty() { String::new() } else { format!(" {{{}}}", options.join(" ")) };
         match self.text {
-            Some(text) => fenced(&info, text),
-            None => fenced(&info, &format!("{}\n{}", self.link(), self.title)),
+            Some(text) if query.is_empty() => fenced(&info, text),
+            _ => fenced(&info, &format!("{}{query}#{}\n{}", self.site, self.payload, self.title)),
         }
     }
 }
 
 /// A scenario's text in `<pre>`, whose line breaks formatters and minifiers keep.
 fn preformatted(text: &str) -> String {
-    let mut html = String::from("<pre style=\"white-space:pre-wrap\">\n");
+    let mut html = String::from("<pre>\n");
     // In Markdown, a blank line would end the HTML.
     for line in text.lines().filter(|line| !line.trim().is_empty()) {
         html += &escaped(line);
@@ -242,6 +248,7 @@ mod tests {
         title: "A",
         shows: Shows::Player,
         start: None,
+        lookup: None,
         height: Some(500),
     };
     const WRITTEN: Figure = Figure { text: Some("scenario paxos\n\nnote a < b\n"), ..LINKED };
@@ -252,9 +259,9 @@ mod tests {
             assert_eq!(
                 Figure { site, ..WRITTEN }.code(CodeFormat::Html),
                 "<script src=\"https://x.org/sb/embed.js\" async></script>\n\
-                 <split-brain label=\"A\" height=\"500\" \
-                 style=\"display:block;margin:1em 0;height:500px;overflow:auto\">\n\
-                 <pre style=\"white-space:pre-wrap\">\nscenario paxos\nnote a &lt; b\n</pre>\n\
+                 <link rel=\"stylesheet\" href=\"https://x.org/sb/embed.css\">\n\
+                 <split-brain label=\"A\" height=\"500\">\n\
+                 <pre>\nscenario paxos\nnote a &lt; b\n</pre>\n\
                  </split-brain>"
             );
         }
@@ -287,6 +294,28 @@ mod tests {
                     }
                 }
             }
+        }
+    }
+
+    #[test]
+    fn no_format_has_an_inline_style() {
+        for (format, _) in FORMATS {
+            for code in [LINKED, WRITTEN].map(|figure| figure.code(format)) {
+                assert!(!code.contains("style="), "{code}");
+            }
+        }
+    }
+
+    #[test]
+    fn every_format_has_the_key_and_escapes_it() {
+        let code = |key, format| Figure { lookup: Some(key), ..WRITTEN }.code(format);
+        for (format, plain, odd) in [
+            (CodeFormat::Html, " lookup=\"user:7\"", " lookup=\"a &quot;b&quot;\""),
+            (CodeFormat::Iframe, "&amp;lookup=user:7&amp;", "&amp;lookup=a%20%22b%22&amp;"),
+            (CodeFormat::Markdown, "{lookup=user:7 ", "/sb/?lookup=a%20%22b%22#paxos?"),
+        ] {
+            assert!(code("user:7", format).contains(plain), "{}", code("user:7", format));
+            assert!(code("a \"b\"", format).contains(odd), "{}", code("a \"b\"", format));
         }
     }
 

@@ -31,6 +31,7 @@ pub struct EmbedsProps {
     pub title: AttrValue,
     /// The moment at which the figure starts, if the user chose one.
     pub start: Option<Start>,
+    pub lookup: Option<String>,
     /// `None` for an experiment, which has no timeline.
     pub run: Option<Rc<EmbeddedRun>>,
     pub copied: Option<Copied>,
@@ -72,6 +73,7 @@ fn use_embeds(props: &EmbedsProps) -> Html {
         title: &props.title,
         shows,
         start: props.start,
+        lookup: props.lookup.as_deref(),
         height: *height,
     };
 

@@ -25,6 +25,7 @@ pub fn share_experiment(
         payload: experiment.link.clone().into(),
         title: experiment.title.get(ui.lang).to_string().into(),
         start: None,
+        lookup: None,
         run: None,
         copied,
         theme,

@@ -115,7 +115,7 @@ fn options(model: &Model, of: FigureKind) -> Options {
         FigureKind::Cluster => "topology",
         FigureKind::Ring => "ring",
     };
-    let (view, axis) = (view.to_string(), model.asked_axis());
+    let (view, axis, lookup) = (view.to_string(), model.asked_axis(), model.ring.key.clone());
     Options {
         width: WIDTH,
         // Like paper, a GIF has no controls.
@@ -123,7 +123,7 @@ fn options(model: &Model, of: FigureKind) -> Options {
         show: Hideable::ALL.into_iter().filter(|it| model.lanes.shown.contains(*it)).collect(),
         theme: model.settings.shown_theme(),
         lang: model.settings.lang,
-        display: DisplayOptions { view, axis, ..DisplayOptions::default() },
+        display: DisplayOptions { view, axis, lookup, ..DisplayOptions::default() },
         ..Options::default()
     }
 }

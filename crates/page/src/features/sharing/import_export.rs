@@ -250,6 +250,7 @@ fn animation(model: &mut Model, theme: ReadmeTheme, drawings: Drawings) -> Vec<C
         width: README_WIDTH,
         theme: if theme == ReadmeTheme::Dark { "dark" } else { "light" },
         lang: model.settings.lang,
+        display: DisplayOptions { lookup: model.ring.key.clone(), ..DisplayOptions::default() },
         ..Options::default()
     };
     let picture = playing(model, &options.display, |playing| {
@@ -299,7 +300,11 @@ fn picture(model: &mut Model, of: FigureKind, png: bool, drawings: Drawings) -> 
         show: Hideable::ALL.into_iter().filter(|it| model.lanes.shown.contains(*it)).collect(),
         theme: model.settings.shown_theme(),
         lang,
-        display: DisplayOptions { axis: model.asked_axis(), ..DisplayOptions::default() },
+        display: DisplayOptions {
+            axis: model.asked_axis(),
+            lookup: model.ring.key.clone(),
+            ..DisplayOptions::default()
+        },
         ..Options::default()
     };
     let Some(Picture { svg, .. }) = still.draw(&options, drawings) else { return Vec::new() };

@@ -51,6 +51,7 @@ fn pictures(model: &Model, run: &Run, drawings: Drawings) -> String {
             is_compared: model.runs.len() > 1,
             axis: model.asked_axis(),
             notes: &[],
+            lookup: model.ring.key.as_deref(),
             scenes: &[],
             read_timeline: None,
             shown: model.lanes.shown,

@@ -45,7 +45,7 @@ pub fn open(model: &mut Model) {
     } else if model.panels.sheet != Some(Sheet::Cluster) {
         model.panels.sheet = Some(Sheet::Diagram);
     }
-    (model.ring.viewer, model.ring.key) = (None, None);
+    model.ring.viewer = None;
     model.selection.current = Selection::Nothing;
     if is_explaining(model) {
         model.story.violation = ViolationStage::Passed;
@@ -75,7 +75,6 @@ pub fn close(model: &mut Model) -> Vec<Cmd> {
     // An edit may have removed the node whose view of the ring was shown.
     let nodes = model.run().map_or(0, |run| run.cluster.nodes.len());
     model.ring.viewer = before.ring.viewer.filter(|node| node.index() < nodes);
-    model.ring.key = before.ring.key;
 
     let first_answer = model.story.answer.clone();
     model.story.question = before.question.map(|it| Question { first_answer, ..it });
@@ -110,7 +109,7 @@ pub fn due_message(model: &mut Model) -> Option<Msg> {
 
     // Only reading a link's text tells whether its run lacks steps because of an error.
     let linked = model.text.current().filter(|text| text.origin == Origin::Linked)?.clone();
-    let is_first = !model.is_figure() && !std::mem::replace(&mut model.text.is_check_begun, true);
+    let is_first = !std::mem::replace(&mut model.text.is_check_begun, true);
     (is_first && text_of_link(&linked.link).is_some()).then(|| TextMsg::Due.into())
 }
 

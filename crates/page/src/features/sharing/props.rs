@@ -36,6 +36,8 @@ pub struct ShareProps {
     pub skips_predictions: bool,
     pub embedded: Rc<EmbeddedRun>,
     pub figure_start: Option<Start>,
+    /// The key that the ring looks up.
+    pub lookup: Option<String>,
     /// The answer with the link, if the run has one.
     pub quotation: Option<String>,
     /// The content of the fields and its revision, if the user can write it.
@@ -88,6 +90,7 @@ impl ShareProps {
             skips_predictions: first_prediction.is_some() && model.story.note > first_prediction,
             embedded: Rc::new(EmbeddedRun::new(model, drawings)),
             figure_start: address::start_of_figure(model),
+            lookup: address::linked_key(model).map(String::from),
             quotation: link.as_ref().ok().and_then(|link| quotation(model, link)),
             heading: sharing.map(|it| (it.heading.clone(), it.revision)),
             copied: model.copied,

@@ -25,8 +25,11 @@ pub fn missing_chunks(model: &Model) -> Vec<&'static File> {
     // A figure of the cluster alone has no lanes.
     let has_lanes = is_full || panels::shows_no_picture(model) || model.dialog.is_some();
     let is_judged = |run: &Run| has_lanes && has_overlay(run);
-    // It has the code that says what faults change.
-    let needs_editing = is_full || model.needs_explanation() || model.options.view == View::Table;
+    // It has the code that says what faults change, and that has a link's text checked for errors.
+    let needs_editing = is_full
+        || model.needs_explanation()
+        || model.text.is_written() && !model.is_diagram()
+        || model.options.view == View::Table;
     let shows_run = matches!(model.place, Place::Run | Place::Start);
 
     let wanted = [

@@ -5,6 +5,7 @@ use splitbrain_narration::story::figure_notes;
 use splitbrain_presentation::notes::reading;
 use splitbrain_scenario::json::Json;
 use splitbrain_scenario_testkit::runs::link_of;
+use splitbrain_sim::fault::Fault;
 use splitbrain_sim::time::Time;
 use splitbrain_steps::resolve;
 
@@ -173,6 +174,37 @@ fn a_figure_rests_on_its_fault_unless_it_has_a_time() {
 
     let late = Page::visit(&format!("?embed=1&ui=player&t=9000#{link}"));
     late.document().assert_says(".figure .told", "rejoins");
+}
+
+const STUCK: &str = "scenario commit n=2\nC1: transfer 30 from Checking to Savings\n\
+    wait until R1 R2 vote yes\ncrash C1\nwait 100ms\nnote Both are stuck.\nwait 100ms\n\
+    restart C1\nwait until R1 R2 abort\n";
+
+#[test]
+fn a_note_is_gone_once_a_later_step_may_have_made_it_false() {
+    let by_timeout = "scenario commit n=2\nC1: transfer 30 from Checking to Savings\n\
+        drop Yes from R2 to C1\nwait until R1 R2 vote yes\nnote Both are stuck.\n\
+        wait until R1 R2 abort\n";
+    for text in [STUCK, &format!("{STUCK}note Both abort.\n"), by_timeout] {
+        let model = figure(&link_of_text(text), Options::default());
+        let frames = Source::new(&model).playing(|playing| playing.animation_frames());
+        let player = run(&model).player.borrow();
+        let last_progress = player.simulation().activity().expect("a run").last_progress;
+        let restart =
+            run(&model).scenario.faults.iter().find(|it| matches!(it.fault, Fault::Restart { .. }));
+        let false_from = restart.map_or(last_progress, |it| it.at);
+
+        let (late, early): (Vec<_>, Vec<_>) =
+            frames.iter().map(|(frame, _)| frame).partition(|it| it.at.time >= false_from);
+        assert!(early.iter().any(|it| it.note == "Both are stuck."), "{text}");
+        assert!(!late.is_empty() && late.iter().all(|it| !it.note.contains("stuck")), "{text}");
+    }
+
+    let note_at = |ms: u64| {
+        let page = Page::visit(&format!("?embed=1&ui=player&t={ms}#{}", link_of_text(STUCK)));
+        page.document().text(".figure .told").to_string()
+    };
+    assert_eq!([150, 900].map(note_at), ["Both are stuck.", ""]);
 }
 
 /// The details of the events `caption` since the snapshot.

@@ -10,6 +10,7 @@ use std::task::{Context, Poll, Waker};
 use splitbrain_check::search_job::SearchRequest;
 use splitbrain_draw::surface::{Local, Surface, SurfaceHandle};
 use splitbrain_presentation::player::InFlightMessage;
+use splitbrain_render::display::query_pairs;
 use splitbrain_scenario::comparison::ROWS_MAX;
 use splitbrain_scenario::scenario::Scenario;
 use splitbrain_sim::time::Time;
@@ -53,8 +54,7 @@ impl Page {
     /// Opens an address with view options, such as `?ui=full&t=40#paxos.crash`, on a desktop.
     pub fn visit(address: &str) -> Page {
         let (query, payload) = address.split_once('#').unwrap_or((address, ""));
-        let pairs = query.split(['?', '&']).filter_map(|pair| pair.split_once('='));
-        let pairs: Vec<_> = pairs.map(|(key, value)| (key.into(), value.into())).collect();
+        let pairs = query_pairs(query.trim_start_matches('?'));
         let platform = Headless { options: Options::parse(&pairs), ..Headless::default() };
         platform.history.borrow_mut().push((payload.into(), String::new()));
         let page = Page::load(Rc::new(platform));

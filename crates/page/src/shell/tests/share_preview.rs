@@ -1,6 +1,8 @@
 //! While Share is open, the page is what the link's reader will see.
 
 use splitbrain_base::lang::Lang;
+use splitbrain_draw::figure::FigureKind;
+use splitbrain_render::display::Start;
 use splitbrain_sim::fault::Fault;
 use splitbrain_sim::protocol::NodeId;
 use splitbrain_sim::time::Time;
@@ -10,6 +12,7 @@ use splitbrain_testkit::slow;
 use super::headless::Page;
 use super::random_actions::act;
 use super::text_scenario::{text, type_text};
+use crate::features::sharing::address::start_of_figure;
 use crate::features::sharing::moments::moments;
 use crate::features::sharing::quotation::quotation;
 use crate::state::edits::EditMsg;
@@ -18,6 +21,7 @@ use crate::state::model::Dialog;
 use crate::state::msg::Msg;
 use crate::state::panels::{PanelMsg, Sheet, Tab};
 use crate::state::playback::PlaybackMsg;
+use crate::state::ring::RingMsg;
 use crate::state::selection::{SelectionMsg, Tool};
 use crate::state::settings::SettingsMsg;
 use crate::state::sharing::{ExportMsg, Site};
@@ -68,6 +72,8 @@ fn assert_reader_sees_the_same(author: &Page) -> Page {
     for part in [".asked-head h1", ".lead .answer", ".moment-row", ".stage svg text"] {
         assert_eq!(ours.texts(part), theirs.texts(part), "{part} of {link}");
     }
+    let keys = [&ours, &theirs].map(|it| it.attributes(".look-up input", "value"));
+    assert_eq!(keys[0], keys[1], "{link}");
     let seen = |page: &Page| {
         let (run, model) = (page.run(), page.model());
         let picture = run.player.borrow().picture(run.playhead);
@@ -75,6 +81,59 @@ fn assert_reader_sees_the_same(author: &Page) -> Page {
     };
     assert_eq!(seen(author), seen(&reader), "{link}");
     reader
+}
+
+/// Chooses each row of Picture, and checks its link and the start of its figure.
+#[track_caller]
+fn assert_every_row_opens_as_shown(page: &Page) {
+    let choices = moments(&page.model(), &page.run()).choices;
+    for (label, msg) in choices {
+        println!("{label}");
+        page.send(msg);
+        assert_reader_sees_the_same(page);
+
+        let start = start_of_figure(&page.model());
+        if let Some((key, value)) = start.map(Start::option) {
+            let figure = Page::visit(&format!("?embed=1&ui=player&{key}={value}#{}", page.link()));
+            assert_eq!(figure.run().playhead, page.run().playhead, "{label}");
+        }
+    }
+}
+
+#[test]
+fn a_row_before_a_restart_or_a_heal_opens_before_it() {
+    for faults in ["26c0.400r0", "26x0.400a"] {
+        let page = Page::visit(&format!("#commit?n=2&until=2000&f={faults}"));
+        page.send(SHARE);
+        let choices = moments(&page.model(), &page.run()).choices;
+        let blocked =
+            choices.into_iter().find(|(label, _)| label.contains("R1 and R2 are blocked"));
+        page.send(blocked.expect("the row").1);
+        assert!(shown_link(&page).starts_with("?upto=400#"), "{}", shown_link(&page));
+        assert_eq!(assert_reader_sees_the_same(&page).run().faults_applied(), 1);
+    }
+}
+
+#[test]
+fn a_key_that_was_looked_up_is_in_the_link_the_figure_and_the_image() {
+    for key in ["user:7", "a b&c=#+%é/键"] {
+        let page = Page::visit("#ring?v=3&keys=24&until=100");
+        page.send(RingMsg::KeyPicked { name: Some(key.into()) });
+        page.send(SHARE);
+        let reader = assert_reader_sees_the_same(&page);
+        assert_eq!(reader.document().attributes(".look-up input", "value"), [key]);
+
+        let start = &key[..3];
+        let figure = Page::visit(&shown_link(&page).replacen('?', "?embed=1&ui=player&", 1));
+        assert!(figure.document().text(".figure").contains(start), "{key}");
+        page.send(ExportMsg::PictureAsked { of: FigureKind::Ring, png: false });
+        assert!(page.platform.download.borrow().1.contains(start), "{key}");
+
+        page.send(Msg::DialogClosed);
+        assert_eq!(page.model().ring.key.as_deref(), Some(key));
+        reader.follow("ring.join");
+        assert_eq!(reader.model().ring.key, None);
+    }
 }
 
 #[test]
@@ -270,14 +329,18 @@ fn an_error_in_the_text_is_told_to_its_author_and_its_reader() {
         type_text(&page, &BLOCKED.replace("crash C1", &format!("{title}crash C7")));
         page.send(SHARE);
         page.document().assert_says(".share .banner", r"has an error\. Line \d: .*C7");
-        for link in [shown_link(&page), format!("#{}", page.link())] {
+        let queries = ["", "?embed=1&ui=full", "?embed=1&ui=player", "?ui=diagram&readonly"];
+        let links = queries.map(|query| format!("{query}#{}", page.link()));
+        for link in links.into_iter().chain([shown_link(&page)]) {
             Page::visit(&link).document().assert_says(".banner", r"has an error\. Line \d: .*C7");
         }
     }
     let [_, page] = blocked_runs();
     page.send(SHARE);
     assert_eq!(page.document().count(".banner"), 0);
-    assert_eq!(Page::visit(&shown_link(&page)).document().count(".banner"), 0);
+    for link in [shown_link(&page), format!("?embed=1&ui=player#{}", page.link())] {
+        assert_eq!(Page::visit(&link).document().count(".banner"), 0);
+    }
 }
 
 fn share_after_random_edits(start: &str, seed: u64) {
@@ -309,9 +372,28 @@ fn share_after_random_edits(start: &str, seed: u64) {
         if chance.one_in(2) {
             fill_in(&page);
         }
+        if page.model().has_ring() && chance.one_in(2) {
+            page.send(RingMsg::KeyPicked { name: Some(format!("user {}", chance.between(1, 99))) });
+        }
         println!("{start}, seed {seed}, round {round}");
         assert_reader_sees_the_same(&page);
     }
+}
+
+/// The faults of a link: failures that each end, at once or later, by a repair.
+fn failures_with_repairs(chance: &mut Chance) -> String {
+    let (mut faults, mut at_ms) = (Vec::new(), 0);
+    for _ in 0..chance.between(1, 2) {
+        let node = chance.between(0, 2);
+        let (failure, repair) =
+            *chance.pick(&[("c", "r"), ("c", "w"), ("p", "g"), ("x", "h"), ("x", "a")]);
+        at_ms += chance.between(0, 40);
+        faults.push(format!("{at_ms}{failure}{node}"));
+        at_ms += chance.pick(&[0, 30, 400]);
+        let target = if failure == "x" { String::new() } else { node.to_string() };
+        faults.push(format!("{at_ms}{repair}{target}"));
+    }
+    faults.join(".")
 }
 
 mod thorough {
@@ -329,6 +411,38 @@ mod thorough {
         ];
         for (start, index) in starts.into_iter().zip(0..) {
             slow::seeds(2).for_each(|seed| share_after_random_edits(start, seed * 100 + index));
+        }
+    }
+
+    #[test]
+    fn every_row_of_a_run_with_restarts_and_heals_opens_as_it_is_shown() {
+        let runs =
+            ["commit?n=2", "commit?net=f10000", "paxos?n=3", "ring?keys=24", "backup?seed=2"];
+        for (run, index) in runs.into_iter().zip(0..) {
+            for seed in slow::seeds(1) {
+                let faults = failures_with_repairs(&mut Chance::new(seed * 100 + index));
+                let page = Page::visit(&format!("#{run}&until=1500&f={faults}"));
+                page.send(SHARE);
+                assert_every_row_opens_as_shown(&page);
+            }
+        }
+    }
+
+    #[test]
+    fn every_note_of_a_story_opens_as_it_is_shown() {
+        let asks = "scenario commit n=2 net=f10000\nnote Ready?\nnote Go.\n\
+            C1: transfer 30 from Checking to Savings\nat 26ms\ncrash C1\nat 200ms\nnote Stuck.\n\
+            restart C1\nwait until R1 aborts\nnote What now?\nnote Both abort.\n";
+        let written = Page::visit("#commit");
+        type_text(&written, asks);
+        let stories = [
+            "#paxos.crash",
+            "#commit.halfway",
+            "#commit?n=2&beside=commit-coop-off&until=900&f=26c0.400r0",
+        ];
+        for page in stories.map(Page::visit).into_iter().chain([written]) {
+            page.send(SHARE);
+            assert_every_row_opens_as_shown(&page);
         }
     }
 }
