@@ -20,6 +20,7 @@ pub struct Scripts {
     pub scenario: fn(&str) -> Result<Scenario, ScriptError>,
     /// The part of a script that is shown to who opens it.
     pub shown: fn(&str) -> &str,
+    pub shown_in_chinese: fn(&str) -> String,
     /// What the script wants its search to allow.
     pub budget: fn(&str) -> Option<String>,
     /// Whether the script looks at clocks.
@@ -41,6 +42,7 @@ chunk! {
         with_text: own_scripts::with_text,
         scenario: own_scripts::scenario,
         shown: own_scripts::shown,
+        shown_in_chinese: own_scripts::shown_in_chinese,
         budget: own_scripts::search_line,
         uses_clocks: own_scripts::uses_clocks,
         errors: own_scripts::errors,

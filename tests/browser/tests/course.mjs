@@ -27,6 +27,25 @@ export default [
     },
   },
   {
+    name: "course: a double click skips no question, a part opens at the reader's place, and a restart can be undone",
+    tab: { calm: true },
+    async run(tab) {
+      await tab.goto(`${BASE}?lang=en#commit.veto`);
+      await tab.page.locator(".told-note .next").dblclick();
+      await tab.click(`.predict >> ${button("R2")}`);
+      await says(tab, "Right");
+
+      await tab.goto(`${BASE}?lang=en`);
+      await tab.click('.course a[href="#commit.veto"]');
+      await tab.find(".predict button");
+
+      await tab.goto(`${BASE}?lang=en#gallery.course`);
+      await tab.click(".of-course a.onward");
+      await tab.click(".restarted a");
+      await tab.until("the score", () => document.body.textContent.includes("Right predictions: 1 of 1."));
+    },
+  },
+  {
     name: "course: on a phone, the question, its choices and the way on are in view",
     tab: { width: 360, height: 640, calm: true },
     async run(tab) {

@@ -156,6 +156,10 @@ fn escape_key(model: &Model) -> Option<Msg> {
         Some(Msg::Selection(SelectionMsg::ToolPicked { tool: Tool::Select }))
     } else if model.sharing.is_some() {
         Some(Msg::DialogClosed)
+    } else if model.place == Place::Run
+        && matches!(model.story.violation, ViolationStage::Explained(_))
+    {
+        Some(Msg::Story(StoryMsg::ReasonShown { step: None }))
     } else if model.selection.current != Selection::Nothing || model.ring.key.is_some() {
         Some(Msg::Selection(SelectionMsg::Deselected))
     } else if model.panels.shows_timeline_options && !model.panels.shows_details {
@@ -228,7 +232,7 @@ fn transport_key(model: &Model, press: &Press) -> Option<Msg> {
     match press.key.as_str() {
         " " if !pushes && model.story.waits_at_notes => Some(Msg::Story(StoryMsg::WentOn)),
         " " if !pushes => Some(Msg::Playback(PlaybackMsg::PlayToggled)),
-        "Enter" if press.on == Focus::Page && model.story.violation == ViolationStage::Shown => {
+        "Enter" if press.on == Focus::Page && is_explanation_due(model) => {
             Some(Msg::Story(StoryMsg::ReasonShown { step: Some(0) }))
         }
         "k" | "K" | "." => Some(Msg::Playback(PlaybackMsg::PlayToggled)),
@@ -246,6 +250,11 @@ fn transport_key(model: &Model, press: &Press) -> Option<Msg> {
         "-" | "_" => Some(Msg::Playback(PlaybackMsg::SpeedChanged { by: -1 })),
         _ => None,
     }
+}
+
+/// Whether Enter explains a violation. In a story it does so once, and then goes on.
+fn is_explanation_due(Model { story, .. }: &Model) -> bool {
+    story.violation == ViolationStage::Shown && !(story.has_seen_reasons && story.waits_at_notes)
 }
 
 fn view_key(model: &Model, press: &Press) -> Option<Msg> {

@@ -113,21 +113,45 @@ impl Answer {
 
 /// The word among those of the stories seen at which the course begins again.
 pub const RESTART: &str = "course:again";
+/// The word at which the reader goes back to their other attempt at the course.
+pub const RESTORE: &str = "course:restored";
 
-/// What a reader has done since they last began the course.
-#[derive(Clone, PartialEq)]
+/// What a reader has done in one attempt at the course.
+#[derive(Clone, Default, PartialEq)]
 pub struct Record {
     seen: String,
     /// One for each lesson that was opened, the latest first.
     pub bookmarks: Vec<Bookmark>,
+    /// The attempt that can be restored, if there is one.
+    pub earlier: Option<Box<Record>>,
 }
 
 impl Record {
+    /// The present attempt.
     pub fn of(gallery: &GalleryState) -> Record {
-        Record {
-            seen: gallery.seen.rsplit(RESTART).next().unwrap_or_default().to_string(),
-            bookmarks: gallery.bookmarks.split(' ').filter_map(Bookmark::parse).collect(),
+        let [mut present, mut earlier] = <[Record; 2]>::default();
+        for word in gallery.seen.split_whitespace() {
+            match word {
+                RESTART if present.replaces(&earlier) => earlier = std::mem::take(&mut present),
+                RESTART => present = Record::default(),
+                RESTORE => std::mem::swap(&mut present, &mut earlier),
+                _ => present.seen.extend([word, " "]),
+            }
         }
+        let read = |words: &str| words.split(' ').filter_map(Bookmark::parse).collect();
+        present.bookmarks = read(&gallery.bookmarks);
+        earlier.bookmarks = read(&gallery.earlier_bookmarks);
+        Record { earlier: earlier.is_begun().then(|| Box::new(earlier)), ..present }
+    }
+
+    /// Whether starting again keeps this attempt in place of the earlier one.
+    pub fn replaces(&self, earlier: &Record) -> bool {
+        self.has_results() || !earlier.has_results()
+    }
+
+    /// Whether a lesson is done or a prediction made.
+    pub fn has_results(&self) -> bool {
+        self.lessons_done() > 0 || self.score().1 > 0
     }
 
     pub fn is_done(&self, lesson: &str) -> bool {
@@ -144,7 +168,7 @@ impl Record {
     }
 
     pub fn is_begun(&self) -> bool {
-        !self.bookmarks.is_empty() || self.lessons_done() > 0 || self.score().1 > 0
+        !self.bookmarks.is_empty() || self.has_results()
     }
 
     /// The number of predictions that were right, and the number that were made.
@@ -157,6 +181,26 @@ impl Record {
     pub fn bookmark_in(&self, lesson: Lesson) -> Bookmark {
         let known = self.bookmarks.iter().find(|bookmark| bookmark.lesson == lesson.id);
         known.copied().unwrap_or(Bookmark::opening(lesson))
+    }
+
+    /// Where a link opens a lesson: where the reader left it, unless that was its end.
+    pub fn entrance(&self, lesson: Lesson) -> Bookmark {
+        match self.bookmark_in(lesson) {
+            Bookmark { stop: Stop::LastNote, .. } => Bookmark::opening(lesson),
+            left => left,
+        }
+    }
+
+    /// Where a link opens a part: in the lesson that the reader has left last before its end, or
+    /// else in the first one that is not done.
+    pub fn entrance_of_part(&self, part: &CoursePart) -> Option<Bookmark> {
+        let is_under_way =
+            |it: &&Bookmark| it.stop != Stop::LastNote && part.lessons.contains(&it.lesson);
+        if let Some(latest) = self.bookmarks.iter().find(is_under_way) {
+            return Some(*latest);
+        }
+        let left = part.lessons.iter().find(|id| !self.is_done(id)).or(part.lessons.first())?;
+        Some(Bookmark::opening(Lesson::of(left)?))
     }
 
     /// The first lesson from this position on that is not done, or else an earlier one.

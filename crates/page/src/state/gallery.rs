@@ -19,6 +19,8 @@ pub struct GalleryState {
     pub seen: String,
     /// The words of the course's bookmarks, separated by spaces.
     pub bookmarks: String,
+    /// The same for the attempt at the course that can be restored.
+    pub earlier_bookmarks: String,
     /// Where the lesson that is being opened is to go on.
     pub resumes_at: Option<Bookmark>,
     /// The section that the address names; empty for the gallery as a whole.

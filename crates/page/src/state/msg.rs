@@ -154,6 +154,7 @@ impl Msg {
             | Msg::Story(
                 StoryMsg::WentOn
                 | StoryMsg::Continued
+                | StoryMsg::ContinueClicked { .. }
                 | StoryMsg::NotePicked { .. }
                 | StoryMsg::ReasonShown { .. },
             )

@@ -136,6 +136,16 @@ pub struct Pick {
     /// The indices of the question and of the choice.
     pub note: usize,
     pub choice: usize,
+    /// Why the course's score leaves it out; `None` if it counts, or outside the course.
+    pub uncounted: Option<Uncounted>,
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Uncounted {
+    /// The reader has seen what follows the question.
+    AnswerSeen,
+    /// An earlier pick counts.
+    Repeated,
 }
 
 /// A note that is being written.
@@ -236,6 +246,8 @@ pub struct StoryState {
     /// note, does not skip what follows.
     pub settling_ms: f64,
     pub violation: ViolationStage,
+    /// Whether the reader has opened the violation's explanation.
+    pub has_seen_reasons: bool,
     pub restart: Option<Restart>,
     /// Whether the notes were written for exactly this run, so that they can be shown before it is
     /// narrated.
@@ -255,6 +267,10 @@ pub struct StoryState {
     pub predictions: Vec<Asked>,
     /// The latest answer to one of them.
     pub pick: Option<Pick>,
+    /// The first event that may give the answer of a lesson's question away.
+    pub giveaway: Option<u32>,
+    /// When the button that goes on was last clicked, in real ms.
+    pub clicked_ms: Option<f64>,
     /// Whether the reader has asked for all that the story hides.
     pub shows_all: bool,
     /// Whether the story hides its violation, so that playback passes it.
@@ -483,6 +499,10 @@ pub enum StoryMsg {
     WentOn,
     /// Plays to the next note, and stops there.
     Continued,
+    /// The same by a click at this real time.
+    ContinueClicked {
+        at_ms: f64,
+    },
     /// Answers the offered prediction with the choice at this index.
     ChoicePicked {
         choice: usize,
@@ -493,8 +513,10 @@ pub enum StoryMsg {
     LessonResumed {
         at: Bookmark,
     },
-    /// Forgets what the reader has done in the course.
+    /// Begins the course again, without progress and score.
     CourseRestarted,
+    /// Brings back the progress and the score from before that.
+    CourseRestored,
     StartedAgain,
     /// Opens or closes the fold of the answer's row with this index.
     FoldSwitched {

@@ -55,7 +55,7 @@ pub struct NamedProgram {
     pub run_ms: u64,
     /// The first value of every variable of each node.
     first_values: Vec<Vec<Value>>,
-    /// The title, the node types and the properties in both languages.
+    /// The title, the node types, their variables and the properties in both languages.
     pub(super) chinese: Vec<(&'static str, &'static str)>,
     /// Computed on first use, so that the code that only reads scripts does without it.
     misused: OnceLock<Vec<Misused>>,
@@ -172,6 +172,8 @@ impl NamedProgram {
 
         let names = script.roles.iter().map(|role| &role.name).chain([&script.title, &goal]);
         let names = names.chain(script.properties.iter().map(|property| &property.text));
+        let variables = script.roles.iter().flat_map(|role| &role.variables);
+        let names = names.chain(variables.map(|variable| &variable.name));
         let chinese =
             names.map(|en| Some((lasting(en)?, lasting(&script.appearance.in_chinese(en))?)));
         let of_levels = levels.iter().map(|level| Some((level.text.en, level.text.zh)));

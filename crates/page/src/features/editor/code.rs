@@ -27,6 +27,8 @@ const REPLAYED_MAX: usize = 3;
 pub struct CodeProps {
     pub ui: UiContext,
     pub script: AttrValue,
+    /// The same lines with translated comments, which are shown instead.
+    pub translated: Option<AttrValue>,
     pub session: Session,
     pub errors: Vec<ScriptError>,
     /// The event whose lines are marked; `None` if the script is not the one that ran.
@@ -101,7 +103,8 @@ pub fn code(props: CodeProps) -> Html {
 }
 
 fn draw(props: &CodeProps) -> Html {
-    let CodeProps { ui, script, session, errors, marked_event, violations, never_ran } = props;
+    let CodeProps { ui, script, translated, session, errors, marked_event, violations, never_ran } =
+        props;
     let ran = marked_event.as_ref().map(MarkedEvent::ran).unwrap_or_default();
     let lines = lines(script, &Remarks { ran: &ran, violations, never_ran });
     let marked = lines.iter().zip(1..).filter(|(line, _)| **line != Line::default());
@@ -118,7 +121,7 @@ fn draw(props: &CodeProps) -> Html {
         ui: ui.clone(),
         session: *session,
         language: Rc::new(ScriptLanguage),
-        text: script.clone(),
+        text: translated.as_ref().unwrap_or(script).clone(),
         lines: marked.collect(),
         errors: errors.clone(),
     });

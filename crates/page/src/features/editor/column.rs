@@ -1,5 +1,6 @@
 //! The editor's column: its title bar, the script, and the model checker's controls.
 
+use splitbrain_base::lang::Lang;
 use splitbrain_catalog::scripts::SCRIPTS;
 use splitbrain_presentation::player::ViolationView;
 use splitbrain_presentation::script::warning::WarningKind;
@@ -138,6 +139,13 @@ fn field_and_search(context: &RenderContext, wraps: bool) -> Html {
     let shown = || SCRIPTS.get().map_or(whole, |scripts| (scripts.shown)(whole));
     let text = draft.map_or_else(shown, Draft::shown);
 
+    // An exercise is in the reader's language until they edit it.
+    let is_translated = draft.is_none() && ui.lang == Lang::Zh && text.len() < whole.len();
+    let translated = match SCRIPTS.get() {
+        Some(scripts) if is_translated => Some((scripts.shown_in_chinese)(whole).into()),
+        _ => None,
+    };
+
     let errors = draft.map(|draft| draft.errors.clone()).unwrap_or_default();
     let is_running = draft.is_none_or(|draft| draft.text == whole);
     let wrong_line = errors.first().map(|error| error.line(text));
@@ -159,6 +167,7 @@ fn field_and_search(context: &RenderContext, wraps: bool) -> Html {
                 code(CodeProps {
                     ui: ui.clone(),
                     script: text.to_string().into(),
+                    translated,
                     session: Session::of(model, wraps),
                     errors,
                     marked_event: if is_running { marked_event(model, run) } else { None },

@@ -6,8 +6,9 @@ use splitbrain_presentation::player::{Moment, Verdict};
 use splitbrain_presentation::verdict::checks::Check;
 use yew::prelude::*;
 
+use crate::features::editor::column::{draft, running};
 use crate::features::editor::strings as words;
-use crate::features::story::next_story;
+use crate::features::story;
 use crate::state::explorer::{Explorer, Task};
 use crate::state::gallery::has_seen;
 use crate::state::model::Run;
@@ -32,10 +33,12 @@ pub fn exercise(context: &RenderContext, script: &str) -> Html {
         html! { <li>{ mark }{ ui.t(one.text) }</li> }
     });
 
-    let draft = model.editor.draft.as_deref().filter(|draft| draft.running == script);
+    let draft = draft(model, run);
     let is_changed = draft.is_some_and(|draft| draft.text != script);
     let is_searched = !is_changed && is_searched(&model.explorer);
     let verdict = is_searched.then(|| verdict(&model.explorer, script, holds(&checks)));
+    let is_searching = model.explorer.search().is_some_and(|task| !task.report.outcome.is_over());
+    let next_step = if awaits_check(context) { words::CHECK_NOW } else { words::EDIT_SCRIPT };
     let is_proved = verdict == Some(words::SOLVED);
     let was_solved = run.edited().base.is_some_and(|id| has_seen(&model.gallery.seen, id));
 
@@ -62,13 +65,27 @@ pub fn exercise(context: &RenderContext, script: &str) -> Html {
             <p class={classes!("solved", (!is_proved).then_some("unproved"))} role="status">
                 if let Some(verdict) = verdict {
                     { if is_proved { "✓ " } else { "" } }{ ui.t(verdict) }
+                } else if ui.editable && !is_searching {
+                    { ui.t(next_step) }
                 }
             </p>
             if was_solved || run.edited().base.and_then(next_of_path).is_none() {
-                { next_story::link(context, "button small") }
+                { story::exercise::onward(context, "button small") }
             }
         </section>
     }
+}
+
+/// Whether an exercise has a fix that the model checker has yet to judge.
+pub fn awaits_check(RenderContext { model, run, .. }: &RenderContext) -> bool {
+    let script = running(run);
+    if SCRIPTS.get().is_none_or(|scripts| (scripts.shown)(script).len() == script.len()) {
+        return false;
+    }
+    // A fix that has come in a link has no draft.
+    let has_fix =
+        draft(model, run).map_or_else(|| holds(&checks_at_end(run)), |it| it.text == script);
+    has_fix && model.explorer.search().is_none()
 }
 
 /// Returns the exercise's verdict after a search found no counterexample. `holds` says whether all

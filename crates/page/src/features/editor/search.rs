@@ -2,6 +2,7 @@
 
 use yew::prelude::*;
 
+use crate::features::editor::exercise::awaits_check;
 use crate::features::editor::strings as words;
 use crate::state::editor::EditorMsg;
 use crate::state::explorer::{ExplorerMsg, Task};
@@ -21,6 +22,9 @@ pub fn search(context: &RenderContext, task: Option<&Task>, wrong_line: Option<u
     html! {
         <section class="search-box" aria-label={ui.t(words::SEARCH)}>
             { verdicts.unwrap_or_default() }
+            if awaits_check(context) {
+                <p class="check-now">{ ui.t(words::CHECK_NOW) }</p>
+            }
             <div class="search-row">
                 if is_working {
                     <button type="button" onclick={ui.on_click(ExplorerMsg::Stopped)}>

@@ -34,6 +34,8 @@ words! {
     NOT_SOLVED:
         "Not solved yet: the model checker found no counterexample, but this run fails a property (✗).",
         "尚未完成：模型检查没有找到反例，但本次运行有性质未满足（✗）。";
+    EDIT_SCRIPT: "Edit the script below to fix the bug.", "请修改下面的脚本，修复这个缺陷。";
+    CHECK_NOW: "To test your fix, press Model-check.", "请点击“模型检查”，检验你的修改。";
     WAS_SOLVED: "solved", "已完成";
     SOLVED: "Solved: this run passes, and the model checker found no violation of an invariant.",
         "完成：本次运行已通过，模型检查也没有发现不变式被违反。";

@@ -29,12 +29,24 @@ pub fn continuation(ui: &UiContext, record: &Record) -> Option<Html> {
     record.is_begun().then(|| resume(ui, at, "onward", label))
 }
 
-/// The link to the first lesson, which forgets the reader's progress and score.
+/// The link to the first lesson, which puts the reader's progress and score aside.
 pub fn restart(ui: &UiContext, class: &'static str) -> Html {
     let href = lessons().next().map(|first| format!("#{}", first.id));
     html! {
         <a {class} {href} onclick={ui.on_click(StoryMsg::CourseRestarted)}>{ ui.t(AGAIN) }</a>
     }
+}
+
+/// The button that brings back the earlier attempt at the course, if there is one.
+pub fn restore(ui: &UiContext, record: &Record) -> Option<Html> {
+    let (done, count) = (record.earlier.as_ref()?.lessons_done(), lessons().count());
+    let label = text!(
+        ui.lang,
+        "Restore earlier progress ({done} of {count} lessons)",
+        "恢复之前的进度（已学完 {done} 课，共 {count} 课）"
+    );
+    let onclick = ui.on_click(StoryMsg::CourseRestored);
+    Some(html! { <button type="button" class="onward restore" {onclick}>{ label }</button> })
 }
 
 /// What the course is, or the reader's score in it.
@@ -54,25 +66,25 @@ pub fn parts(ui: &UiContext, record: &Record) -> Html {
     html! {
         <div class="course">
             <span>{ summary(ui, record) }</span>
-            <ol>{ for COURSE.iter().map(|it| part(ui, it, record)) }</ol>
+            <ol>{ for COURSE.iter().filter_map(|it| part(ui, it, record)) }</ol>
+            if !record.has_results() {
+                { restore(ui, record) }
+            }
         </div>
     }
 }
 
-fn part(ui: &UiContext, part: &CoursePart, record: &Record) -> Html {
-    let left = part.lessons.iter().find(|id| !record.is_done(id));
-    let entrance = left.or(part.lessons.first()).unwrap_or(&"");
-    let is_begun = part.lessons.iter().any(|id| record.is_done(id));
-    html! {
-        <li>
-            <a href={format!("#{entrance}")}>
-                <b>{ ui.t(part.name) }</b>
-                if is_begun {
-                    <span>{ for part.lessons.iter().map(|id| result(ui, record, id)) }</span>
-                } else {
-                    <span>{ ui.t(part.purpose) }</span>
-                }
-            </a>
-        </li>
-    }
+fn part(ui: &UiContext, part: &CoursePart, record: &Record) -> Option<Html> {
+    let is_begun = part.lessons.iter().any(|id| record.is_done(id) || record.answer(id).is_some());
+    let label = html! {
+        <>
+            <b>{ ui.t(part.name) }</b>
+            if is_begun {
+                <span>{ for part.lessons.iter().map(|id| result(ui, record, id)) }</span>
+            } else {
+                <span>{ ui.t(part.purpose) }</span>
+            }
+        </>
+    };
+    Some(html! { <li>{ resume(ui, record.entrance_of_part(part)?, "", label) }</li> })
 }

@@ -10,6 +10,7 @@ use crate::ui::platform::Storage;
 /// The keys in the browser's storage.
 const KEY: &str = "seen";
 pub const BOOKMARKS_KEY: &str = "bookmarks";
+pub const EARLIER_BOOKMARKS_KEY: &str = "bookmarks.earlier";
 
 /// How far a visitor is through a list of stories.
 pub struct Progress {
@@ -47,6 +48,7 @@ impl Progress {
 pub fn load(model: &mut Model, storage: &dyn Storage) {
     model.gallery.seen = storage.get(KEY).unwrap_or_default();
     model.gallery.bookmarks = storage.get(BOOKMARKS_KEY).unwrap_or_default();
+    model.gallery.earlier_bookmarks = storage.get(EARLIER_BOOKMARKS_KEY).unwrap_or_default();
 }
 
 /// Remembers a story that was seen, or a challenge that was solved.

@@ -125,6 +125,7 @@ fn course_section(ui: &UiContext, record: &Record) -> Html {
             <header>
                 <h2>{ ui.t(words::COURSE) }</h2>
                 <p>{ course::summary(ui, record) }</p>
+                { course::restore(ui, record) }
                 { is_under_way.then(|| course::restart(ui, "onward")) }
                 { course::button(ui, record) }
             </header>

@@ -3,6 +3,7 @@
 use splitbrain_base::lang::{Lang, LocalizedText};
 use splitbrain_base::text;
 use splitbrain_draw::figure::player::clock;
+use splitbrain_presentation::notes::reading::position;
 use splitbrain_presentation::player::Moment;
 use splitbrain_presentation::player::Unit;
 use splitbrain_presentation::text::words::joined;
@@ -11,6 +12,8 @@ use yew::prelude::*;
 use crate::features::sharing::address::is_at_end;
 use crate::features::sharing::strings as words;
 use crate::features::story::answer_rows::{Marked, marks};
+use crate::features::story::course_record::recorded_answer;
+use crate::features::story::giveaway::question_time;
 use crate::state::model::{Model, Run};
 use crate::state::msg::Msg;
 use crate::state::playback::PlaybackMsg;
@@ -65,9 +68,16 @@ fn told(model: &Model, run: &Run) -> Vec<(Moment, String, Msg)> {
     let (story, lang) = (&model.story, model.settings.lang);
     let labeled = |at: Moment, text: &LocalizedText| label(at, &run.named(text, lang), lang);
     if story.question.is_none() {
-        let notes = story.notes().iter().enumerate();
-        let notes = notes.map(|(index, note)| {
-            (note.moment, labeled(note.moment, &note.text), StoryMsg::NotePicked { index }.into())
+        // The notes after a lesson's open question would give its answer away.
+        let is_open = model.lesson_taken().is_some() && recorded_answer(model).is_none();
+        let question = if is_open { question_time(run) } else { None };
+        let notes = story.notes().iter().enumerate().map(|(index, note)| {
+            let label = if question.is_some_and(|time| note.moment.time > time) {
+                label(note.moment, &position(index, story.notes().len(), lang), lang)
+            } else {
+                labeled(note.moment, &note.text)
+            };
+            (note.moment, label, StoryMsg::NotePicked { index }.into())
         });
         return notes.collect();
     }

@@ -7,7 +7,7 @@ use splitbrain_sim::protocol::PropertyKind;
 use yew::prelude::*;
 
 use crate::features::faults::strings::displaced;
-use crate::features::story::{course, next_story, prediction_view, strings as words};
+use crate::features::story::{course, exercise, prediction_view, strings as words};
 use crate::state::edits::EditMsg;
 use crate::state::experiments::ExperimentMsg;
 use crate::state::model::Dialog;
@@ -126,7 +126,7 @@ pub fn ended(context: &RenderContext) -> Html {
                     { ui.t(strings::EXPLORE) }
                 </button>
             }
-            { next_story::link(context, "button") }
+            { exercise::onward(context, "button") }
         </div>
     }
 }

@@ -202,6 +202,8 @@ fn navigation(context: &RenderContext) -> Html {
     let is_lesson = model.lesson_taken().is_some();
     let is_over = model.is_story_over() || is_lesson && model.is_at_last_note();
     let id = (is_lesson && !is_over && !prediction::is_open(model)).then_some(NEXT_STEP);
+    let clicked =
+        |click: MouseEvent| StoryMsg::ContinueClicked { at_ms: click.time_stamp() }.into();
 
     html! {
         <div class="way">
@@ -216,9 +218,7 @@ fn navigation(context: &RenderContext) -> Html {
                 }
                 { position(context) }
                 if !is_over || model.story.is_at_intended_violation() {
-                    <button
-                        type="button" {id} {class} onclick={ui.on_click(StoryMsg::Continued)}
-                    >
+                    <button type="button" {id} {class} onclick={ui.send.reform(clicked)}>
                         { ui.t(onward) }{ picture(Icon::On) }
                     </button>
                 }

@@ -8,8 +8,9 @@ use yew::functional::Hook;
 use yew::prelude::*;
 
 use crate::features::story::course_links::{result, resume, score_in_words};
-use crate::features::story::prediction;
+use crate::features::story::{exercise, prediction};
 use crate::state::course::{Lesson, Record, lessons};
+use crate::state::gallery::{COURSE, section_address};
 use crate::state::model::Model;
 use crate::state::story::StoryMsg;
 use crate::state::story_index::{find, topics};
@@ -25,6 +26,8 @@ words! {
     ALGORITHM: "Read the whole algorithm", "阅读完整算法";
     TO_LESSON: "Back to the lesson", "回到本课";
     TO_COURSE: "Back to the course", "回到课程";
+    RESTARTED: "You have started the course again.", "你已重新开始课程。";
+    UNDO_RESTART: "Undo", "撤销";
     FINISHED: "You have finished the course. ", "你已学完全部课程。";
 }
 
@@ -47,6 +50,7 @@ pub fn list(ui: &UiContext, record: &Record, open: Option<&str>) -> Html {
                 <a
                     class="lesson-link" href={format!("#{}", lesson.id)}
                     aria-current={(open == Some(lesson.id)).then_some("page")}
+                    onclick={ui.on_click(StoryMsg::LessonResumed { at: record.entrance(lesson) })}
                 >
                     { result(ui, record, lesson.id) }{ format!("{}. {title}", lesson.index + 1) }
                 </a>
@@ -56,10 +60,13 @@ pub fn list(ui: &UiContext, record: &Record, open: Option<&str>) -> Html {
     lessons().map(entry).collect()
 }
 
-/// What a lesson adds to its note's buttons: their focus, and the way back if it is changed.
+/// What a lesson adds to its note's buttons: their focus, and the way back if it is changed. An
+/// exercise adds the way to its script.
 pub fn in_band(context: &RenderContext) -> Html {
     let RenderContext { ui, model, .. } = *context;
-    let Some(lesson) = model.lesson_taken() else { return Html::default() };
+    let Some(lesson) = model.lesson_taken() else {
+        return exercise::script_button(context).unwrap_or_default();
+    };
     let props = (ui.clone(), lesson.id, next_step(model));
     let focus = memo_with_hooks(NEXT_STEP.into(), |props, ctx| use_focus(props).run(ctx), props);
 
@@ -120,11 +127,29 @@ pub fn way_back(ui: &UiContext, model: &Model, task: &str) -> Option<Html> {
     })
 }
 
-/// The same above a run.
+/// The same above a run. Above a lesson, it is the way back to the progress before a restart.
 pub fn way_back_from_run(context: &RenderContext) -> Html {
     let RenderContext { ui, model, run, .. } = *context;
     let task = if model.story.is_presented { None } else { run.edited().base };
-    task.and_then(|task| way_back(ui, model, task)).unwrap_or_default()
+    let bar = task.and_then(|task| way_back(ui, model, task).or_else(|| undo_restart(ui, model)));
+    bar.unwrap_or_default()
+}
+
+/// The bar above the first lesson, until the reader who has started again starts that too.
+fn undo_restart(ui: &UiContext, model: &Model) -> Option<Html> {
+    let is_at_start = model.lesson_taken()?.index == 0 && model.is_story_unstarted();
+    let record = Record::of(&model.gallery);
+    if !is_at_start || record.has_results() || record.earlier.is_none() {
+        return None;
+    }
+    Some(html! {
+        <nav class="to-course restarted" aria-label={ui.t(RESTARTED)}>
+            { ui.t(RESTARTED) }{ " " }
+            <a href={section_address(COURSE)} onclick={ui.on_click(StoryMsg::CourseRestored)}>
+                { ui.t(UNDO_RESTART) }
+            </a>
+        </nav>
+    })
 }
 
 /// The way on after a lesson's last note. A part also ends with its task and its algorithm.
@@ -134,6 +159,9 @@ pub fn ended(context: &RenderContext, lesson: Lesson) -> Html {
     let chapter = ui.platform.docs().map(|docs| sentences::chapter(&docs, part.chapter, ui.lang));
     let mut onward = ways_on(ui, lesson, &record);
     let main = onward.pop();
+    let resumed = main.as_ref().and_then(|(address, _)| Lesson::of(address));
+    let onclick =
+        resumed.map(|it| ui.on_click(StoryMsg::LessonResumed { at: record.entrance(it) }));
 
     let (done, count) = (record.lessons_done(), lessons().count());
     let summary = if done == count {
@@ -165,7 +193,7 @@ pub fn ended(context: &RenderContext, lesson: Lesson) -> Html {
                 <a class="button" href={format!("#{address}")}>{ label }</a>
             }
             if let Some((address, label)) = main {
-                <a class="button primary" id={NEXT_STEP} href={format!("#{address}")}>
+                <a class="button primary" id={NEXT_STEP} href={format!("#{address}")} {onclick}>
                     { label }{ picture(Icon::On) }
                 </a>
             }

@@ -1,7 +1,12 @@
 //! Records the reader's way through the course, and takes them back to where they were.
 
-use crate::features::gallery::progress::{self, BOOKMARKS_KEY};
-use crate::state::course::{Answer, Bookmark, Lesson, RESTART, Record, Stop};
+use splitbrain_sim::time::Time;
+
+use crate::features::gallery::progress::{self, BOOKMARKS_KEY, EARLIER_BOOKMARKS_KEY};
+use crate::features::open::show_gallery;
+use crate::features::story::giveaway::shows_answer;
+use crate::state::course::{Answer, Bookmark, Lesson, RESTART, RESTORE, Record, Stop};
+use crate::state::gallery::COURSE;
 use crate::state::model::Model;
 use crate::state::msg::Cmd;
 
@@ -21,6 +26,10 @@ pub fn follow(model: &mut Model) -> Vec<Cmd> {
         return cmds;
     }
     let stop = match model.story.note {
+        // A link from elsewhere opens a lesson at its start, and must not cost the reader's place.
+        None if model.playback.watched_until == Time::ZERO => {
+            Record::of(&model.gallery).entrance(lesson).stop
+        }
         None => Stop::Opening,
         Some(index) if index + 1 == model.story.notes().len() => Stop::LastNote,
         Some(index) => Stop::Note(index),
@@ -32,28 +41,18 @@ pub fn follow(model: &mut Model) -> Vec<Cmd> {
     cmds
 }
 
-/// Whether the page shows what the lesson's question asks for.
-fn shows_answer(model: &Model) -> bool {
-    let Some(run) = model.run() else { return false };
-    let story = &model.story;
-    let Some(question) = run.edited().story.notes.iter().find(|it| it.prediction.is_some()) else {
-        return false;
-    };
-
-    // A changed run has an outcome of its own, but keeps the author's notes up to the change.
-    let is_told = story.shown_note().is_some_and(|it| it.by_author && it.moment.time > question.at);
-    let is_played = run.playhead.time > question.at || !story.hides_future();
-    is_told || is_played && !story.is_changed()
+/// What is recorded of the open lesson's question; `None` while a pick would be a prediction.
+pub fn recorded_answer(model: &Model) -> Option<Answer> {
+    let (Lesson { id, .. }, record) = (model.lesson_taken()?, Record::of(&model.gallery));
+    record.answer(id).or(record.is_done(id).then_some(Answer::Shown))
 }
 
 /// Records what has become of the open lesson's question, unless that is known already.
 pub fn record_answer(model: &mut Model, answer: Answer) -> Vec<Cmd> {
-    let Some(Lesson { id, .. }) = model.lesson_taken() else { return Vec::new() };
-    let record = Record::of(&model.gallery);
-    if record.answer(id).is_some() || record.is_done(id) {
-        return Vec::new();
+    match (model.lesson_taken(), recorded_answer(model)) {
+        (Some(lesson), None) => progress::append(model, &answer.word(lesson.id)),
+        _ => Vec::new(),
     }
-    progress::append(model, &answer.word(id))
 }
 
 fn set_bookmark(model: &mut Model, latest: Bookmark) -> Vec<Cmd> {
@@ -74,10 +73,34 @@ fn store_bookmarks(model: &mut Model, value: String) -> Vec<Cmd> {
     vec![Cmd::Remember { key: BOOKMARKS_KEY, value }]
 }
 
-/// Begins an empty record.
+fn store_earlier_bookmarks(model: &mut Model, value: String) -> Cmd {
+    model.gallery.earlier_bookmarks = value.clone();
+    Cmd::Remember { key: EARLIER_BOOKMARKS_KEY, value }
+}
+
+/// Begins an empty record, and keeps the present one for [`restore`].
 pub fn restart(model: &mut Model) -> Vec<Cmd> {
-    let mut cmds = progress::append(model, RESTART);
+    let record = Record::of(&model.gallery);
+    let mut cmds = Vec::new();
+    if record.earlier.as_ref().is_none_or(|earlier| record.replaces(earlier)) {
+        cmds.push(store_earlier_bookmarks(model, model.gallery.bookmarks.clone()));
+    }
+    cmds.extend(progress::append(model, RESTART));
     cmds.extend(store_bookmarks(model, String::new()));
+    cmds
+}
+
+/// Exchanges the present record and the earlier one.
+pub fn restore(model: &mut Model) -> Vec<Cmd> {
+    let earlier = model.gallery.earlier_bookmarks.clone();
+    let mut cmds = progress::append(model, RESTORE);
+    cmds.push(store_earlier_bookmarks(model, model.gallery.bookmarks.clone()));
+    cmds.extend(store_bookmarks(model, earlier));
+
+    // The open lesson would become the place of the restored record.
+    if model.lesson_taken().is_some() {
+        cmds.extend(show_gallery(model, COURSE));
+    }
     cmds
 }
 

@@ -31,7 +31,7 @@ use crate::features::figure::rest;
 use crate::features::playback::pace;
 use crate::features::selection::aim;
 use crate::features::sharing::arrival::has_senders_story;
-use crate::features::story::{answer, approach, note_picture, strings as words, update};
+use crate::features::story::{answer, approach, giveaway, note_picture, strings as words, update};
 use crate::state::model::{Model, Place, Run};
 use crate::state::msg::{Cmd, PageCmd};
 use crate::state::story::{GalleryFacts, LitKey, StoryState, ViolationStage, text_in_band};
@@ -179,6 +179,7 @@ fn take_in(model: &mut Model, told: Told) {
     let is_retold = model.story.highlights_of == Some(model.generation) && model.is_authors_run();
     if !is_retold || model.story.narration.notes != narration.notes {
         model.story.violation = ViolationStage::Ahead;
+        model.story.has_seen_reasons = false;
         model.story.reading = None;
         model.story.approach = None;
     }
@@ -205,6 +206,7 @@ fn take_in(model: &mut Model, told: Told) {
     model.story.endings = Rc::new(endings);
     model.story.has_ending_note = has_ending_note;
     model.story.explanation = explanation;
+    model.story.giveaway = giveaway::first_event(model);
 
     answer::take_in(model, answer);
     model.story.edit_note = None;

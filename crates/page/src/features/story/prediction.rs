@@ -1,14 +1,15 @@
 //! A question with choices: which one is open, the reader's pick, and what is said of it.
 
+use splitbrain_base::lang::StaticText;
 use splitbrain_narration::story::cues::Asked;
 use splitbrain_sim::time::Time;
 
-use crate::features::story::course_record;
+use crate::features::story::{course_record, strings as words};
 use crate::state::course::Answer;
 use crate::state::model::Model;
 use crate::state::msg::Cmd;
 use crate::state::options::{Layer, View};
-use crate::state::story::Pick;
+use crate::state::story::{Pick, Uncounted};
 
 /// Whether playback waits for a pick. Nobody may be there to make one if a script has started it.
 pub fn is_attended(model: &Model) -> bool {
@@ -55,14 +56,32 @@ pub fn pick(model: &mut Model, choice: usize) -> Vec<Cmd> {
         return Vec::new();
     };
 
-    let pick = Pick { note: asked.note, choice };
-    model.notices.announcement = asked.prediction.choices[choice].feedback(model.settings.lang);
+    // A second click on the same choice is the same pick.
+    let earlier = model.story.pick.filter(|it| (it.note, it.choice) == (asked.note, choice));
+    let uncounted = course_record::recorded_answer(model).map(|answer| match answer {
+        Answer::Shown => Uncounted::AnswerSeen,
+        Answer::Right | Answer::Wrong => Uncounted::Repeated,
+    });
+    let pick = earlier.unwrap_or(Pick { note: asked.note, choice, uncounted });
+
+    let lang = model.settings.lang;
+    let mut announcement = asked.prediction.choices[choice].feedback(lang);
+    announcement.extend(why_uncounted(pick).map(|why| format!(" {}", why.get(lang))));
+    model.notices.announcement = announcement;
     model.story.pick = Some(pick);
     model.story.reading = None;
     model.story.settling_ms = 0.0;
     model.playback.hold();
 
     course_record::record_answer(model, if is_right { Answer::Right } else { Answer::Wrong })
+}
+
+/// The sentence that says that a pick doesn't count; `None` if it does.
+pub fn why_uncounted(pick: Pick) -> Option<StaticText> {
+    Some(match pick.uncounted? {
+        Uncounted::AnswerSeen => words::ANSWER_SEEN,
+        Uncounted::Repeated => words::PICK_REPEATED,
+    })
 }
 
 /// Whether choices are offered, of which the reader has picked none.

@@ -6,7 +6,7 @@ use yew::prelude::*;
 
 use crate::features::story::course::NEXT_STEP;
 use crate::features::story::note_text::marked;
-use crate::features::story::prediction::{offered, picked};
+use crate::features::story::prediction::{offered, picked, why_uncounted};
 use crate::state::story::StoryMsg;
 use crate::ui::context::RenderContext;
 
@@ -63,6 +63,9 @@ pub fn question(context: &RenderContext, asked: &Asked) -> Html {
     html! {
         <p data-scroll="y">
             <small class="question asked-before">{ question }</small>
+            if let Some(why) = model.story.pick.and_then(why_uncounted) {
+                <small class="question uncounted">{ ui.t(why) }</small>
+            }
             <strong class={if choice.is_right { "is-right" } else { "is-wrong" }}>
                 { context.named(&choice.verdict()) }
             </strong>

@@ -61,6 +61,8 @@ words! {
     QUESTION_WAITS: "Playback pauses at a question. The next note at this time is the answer.",
         "播放会停在问题处。同一时刻的下一条说明就是答案。";
     DONE: "Done", "完成";
+    ANSWER_SEEN: "Not counted: you have seen what comes next.", "不计分：你已经看过后面的经过。";
+    PICK_REPEATED: "Not counted: only your first pick counts.", "不计分：只有第一次选择计分。";
     NOTE_BACK: "Previous note", "上一条说明";
     NOTE_NEXT: "Next note", "下一条说明";
 }

@@ -24,6 +24,8 @@ use crate::state::story::{AnswerStage, PaceChoice, Reading, Restart, StoryMsg, V
 /// How long a key press is ignored after playback stops by itself, because it was meant for the
 /// previous note.
 const SETTLING_MS: f64 = 800.0;
+/// The longest pause within a double click.
+const DOUBLE_CLICK_MS: f64 = 600.0;
 
 /// Applies a playback message in a story, where steps and frames follow the notes.
 pub(crate) fn play_back(model: &mut Model, msg: PlaybackMsg) -> Vec<Cmd> {
@@ -109,10 +111,12 @@ pub fn update(model: &mut Model, msg: StoryMsg) -> Vec<Cmd> {
             model.playback.is_unattended = false;
             continue_to_note(model);
         }
+        StoryMsg::ContinueClicked { at_ms } => return click_continue(model, at_ms),
         StoryMsg::ChoicePicked { choice } => return prediction::pick(model, choice),
         StoryMsg::AllShown => show_all(model),
         StoryMsg::LessonResumed { at } => model.gallery.resumes_at = Some(at),
         StoryMsg::CourseRestarted => return course_record::restart(model),
+        StoryMsg::CourseRestored => return course_record::restore(model),
         StoryMsg::NotePicked { index } => show_note(model, index),
         StoryMsg::PresentationSwitched => return switch_presentation(model),
         StoryMsg::StartedAgain => {
@@ -133,6 +137,16 @@ pub fn update(model: &mut Model, msg: StoryMsg) -> Vec<Cmd> {
         }
     }
     Vec::new()
+}
+
+/// Goes on, unless this is a further click that was meant for Continue, and has hit Skip.
+fn click_continue(model: &mut Model, at_ms: f64) -> Vec<Cmd> {
+    let last_ms = model.story.clicked_ms.replace(at_ms);
+    let is_repeated = last_ms.is_some_and(|last_ms| at_ms - last_ms < DOUBLE_CLICK_MS);
+    if is_repeated && prediction::is_open(model) {
+        return Vec::new();
+    }
+    update(model, StoryMsg::Continued)
 }
 
 fn show_all(model: &mut Model) {
@@ -260,6 +274,7 @@ fn rewind(model: &mut Model) {
     model.rewind();
     model.story.note = None;
     model.story.pick = None;
+    model.story.has_seen_reasons = false;
     model.story.reading = None;
     model.story.violation = ViolationStage::Ahead;
 }
@@ -442,6 +457,7 @@ fn show_explanation(model: &mut Model, step: Option<usize>) {
         None => (ViolationStage::Shown, model.story.violation_stop().unwrap_or(violation.moment)),
     };
     model.story.violation = stage;
+    model.story.has_seen_reasons |= reason.is_some();
     model.story.answer_stage = AnswerStage::Away;
     model.move_playhead(moment);
 }

@@ -11,7 +11,7 @@ use crate::shell::browser::window::later;
 
 /// The query keys that name the content and where it starts. They are removed when the address gets
 /// a new payload.
-const SPENT: [&str; 4] = ["s", "t", "step", "autoplay"];
+const SPENT: [&str; 6] = ["s", "t", "upto", "step", "lookup", "autoplay"];
 const RETRY_MS: i32 = 1_000;
 
 #[derive(Clone, PartialEq)]

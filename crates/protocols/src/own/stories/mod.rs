@@ -10,6 +10,7 @@ use splitbrain_scenario::gallery::{Entry, ExperimentStory, Gallery, Source, Topi
 use splitbrain_scenario::scenario::Scenario;
 use splitbrain_scenario::script::{follow, follow_assumptions, requests};
 use splitbrain_script::error::{LineStarts, ScriptError};
+use splitbrain_script::lexer::{TokenKind, tokens};
 use splitbrain_script::literals::replace_value;
 use splitbrain_script::program::{Exercise, Program, Property, PropertyKind};
 pub use splitbrain_script::{LANGUAGE_VERSION, is_script};
@@ -129,6 +130,20 @@ pub fn text(scenario: &Scenario) -> &str {
 pub fn shown(text: &str) -> &str {
     let start = read(text).ok().and_then(|program| Some(program.script.exercise.as_ref()?.start));
     start.and_then(|start| text.get(..start as usize)).unwrap_or(text)
+}
+
+/// The part of a script that is [`shown`], with the comments that `chinese` translates.
+pub fn shown_in_chinese(text: &str) -> String {
+    let mut shown = shown(text).to_string();
+    let Ok(program) = read(text) else { return shown };
+    for token in tokens(&shown).into_iter().rev().filter(|it| it.kind == TokenKind::Comment) {
+        let words = token.range.of(text).trim_start_matches(['/', ' ']);
+        let end = token.range.end as usize;
+        // A line break would turn the rest of a comment into code.
+        let chinese = program.script.appearance.in_chinese(words).replace('\n', " ");
+        shown.replace_range(end - words.len()..end, &chinese);
+    }
+    shown
 }
 
 /// The question and the hint of an exercise.

@@ -35,7 +35,7 @@ pub(super) fn decorations(program: &NamedProgram, me: NodeId) -> Vec<Slot> {
         let source = formula.value.range.of(&program.script.text);
         let repeats = |held: &Formula| held.value.range.of(&program.script.text) == source;
         if let Some(name) = program.role(me.0).variables.iter().find(|name| **name == source) {
-            slot.heading = StaticText::same(name);
+            slot.heading = program.fixed(name);
         } else if role.holding.as_ref().is_some_and(repeats) {
             continue;
         }

@@ -1,6 +1,6 @@
 //! The variables that a node shows in the picture, unless its script says what to show.
 
-use splitbrain_base::lang::{Lang, StaticText};
+use splitbrain_base::lang::Lang;
 use splitbrain_base::localized;
 use splitbrain_presentation::shown::{Cell, ChipStyle, Shown, ShownMark, Slot};
 use splitbrain_script::display::listed;
@@ -36,7 +36,7 @@ pub fn slots(program: &NamedProgram, node: NodeId) -> impl Iterator<Item = (usiz
     let by_role = program.shown_variables.get_or_init(|| chosen(&program.script));
     let indices = &by_role[usize::from(program.script.role_of[node.index()])];
     indices.iter().zip(FIRST_RANK..).map(move |(index, rank)| {
-        let name = StaticText::same(program.role(node.0).variables[*index]);
+        let name = program.fixed(program.role(node.0).variables[*index]);
         (*index, Slot::ranked(rank, name).with_chips(ChipStyle::Silent))
     })
 }
