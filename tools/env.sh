@@ -9,8 +9,10 @@ ROOT=$(cd "$(dirname "${BASH_SOURCE[0]}")/.." && pwd)
 TOOLS=${XDG_CACHE_HOME:-$HOME/.cache}/splitbrain/tools
 export NODE_TOOLS=$TOOLS/node
 
-TRUNK_VERSION=0.21.14
-BINARYEN_VERSION=132
+TRUNK_VERSION=0.22.1
+# The latest that conda-forge has. It builds the same page, and compiling Trunk takes ten minutes of CPU time.
+TRUNK_CONDA_VERSION=0.21.14
+BINARYEN_VERSION=134
 ESBUILD_VERSION=0.28.2
 WASM_SPLIT_VERSION=0.2.4
 CARGO_FUZZ_VERSION=0.13.2

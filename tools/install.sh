@@ -76,16 +76,15 @@ build_tool() {
         cargo install --quiet --debug --force --root "$TOOLS" "$@"
 }
 
-has_trunk() { [ "$(trunk --version 2>/dev/null)" = "trunk $TRUNK_VERSION" ]; }
+has_trunk() { trunk --version 2>/dev/null | grep -Fx -e "trunk $TRUNK_VERSION" -e "trunk $TRUNK_CONDA_VERSION" >/dev/null; }
 
 need_trunk() { ensure_program trunk has_trunk install_trunk; }
 
 install_trunk() {
     if prebuilt "trunk@$TRUNK_VERSION" && has_trunk; then return; fi
-    if from_conda_forge trunk "$TRUNK_VERSION" && has_trunk; then return; fi
+    if from_conda_forge trunk "$TRUNK_CONDA_VERSION" && has_trunk; then return; fi
     say "building trunk $TRUNK_VERSION: some minutes, once (cargo-binstall or micromamba would fetch it)"
-    # Without TLS: it only needs that to fetch tools, and all of them are installed here.
-    build_tool 0 --locked --no-default-features "trunk@$TRUNK_VERSION"
+    build_tool 0 --locked --no-default-features --features rustls "trunk@$TRUNK_VERSION"
 }
 
 fetches_bindgen() { locked wasm-bindgen-cli prebuilt "wasm-bindgen-cli@$WASM_BINDGEN_VERSION" && is_bindgen "$1"; }

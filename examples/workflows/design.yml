@@ -9,6 +9,6 @@ jobs:
   protocols:
     runs-on: ubuntu-24.04
     steps:
-      - uses: actions/checkout@v6
+      - uses: actions/checkout@v7
       - run: cargo install --locked --git URL splitbrain
       - run: splitbrain check docs/design/*.sb

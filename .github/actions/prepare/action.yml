@@ -6,10 +6,10 @@ runs:
     - name: Build as .ci/run does, which also keeps the cache small
       shell: bash
       run: printf '%s\n' CARGO_INCREMENTAL=0 CARGO_PROFILE_DEV_CODEGEN_UNITS=4 >> "$GITHUB_ENV"
-    - uses: actions/setup-node@v6
+    - uses: actions/setup-node@v7
       with:
         node-version: 26
-    - uses: actions/cache@v5
+    - uses: actions/cache@v6
       with:
         path: |
           ~/.cache/splitbrain
