@@ -14,6 +14,7 @@ mod cli {
     mod explore;
     mod export;
     mod figure_layout;
+    mod idle_faults;
     mod inputs;
     mod isolation;
     mod judge;
@@ -36,6 +37,7 @@ mod cli {
     mod scripts;
     mod sides;
     mod stage;
+    mod step_errors;
     mod stops;
     mod stored_data;
     pub mod stored_tests;
@@ -88,3 +90,4 @@ mod library;
 mod one_folder;
 mod tidy;
 mod translations;
+mod unanswered;

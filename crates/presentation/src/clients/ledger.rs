@@ -30,8 +30,8 @@ pub struct Request {
     pub access: Option<Access>,
     /// The event that began it, and what it was without its result.
     begun: Option<(u32, Access)>,
-    /// The unit of work that it began, by which its answer is recognized.
-    work: Option<String>,
+    /// What its answer is recognized by, if its node answers in any order.
+    subject: Option<Subject>,
     /// The kind of the first message that was sent for it, with the event that sent it.
     pub first_sent: Option<(u8, u32)>,
     /// The first event in which a client sent that kind again.
@@ -40,7 +40,35 @@ pub struct Request {
     pub end: Option<(At, bool)>,
 }
 
+/// What a node knows a request of an outside client by.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(crate) struct Subject {
+    pub name: String,
+    pub keys: Vec<String>,
+}
+
+/// The open request of a node that an answer belongs to.
+#[derive(Clone, Copy)]
+pub(crate) enum Addressee<'a> {
+    Oldest,
+    /// The one that was taken in this event.
+    AskedIn(u32),
+    Named(&'a str),
+    /// The oldest for this key.
+    OfKey(&'a str),
+}
+
 impl Request {
+    fn is(&self, addressee: Addressee) -> bool {
+        let subject = self.subject.as_ref();
+        match addressee {
+            Addressee::Oldest => true,
+            Addressee::AskedIn(event) => self.asked.event == event,
+            Addressee::Named(name) => subject.is_some_and(|it| it.name == name),
+            Addressee::OfKey(key) => subject.is_some_and(|it| it.keys.iter().any(|own| own == key)),
+        }
+    }
+
     /// The event that answered it.
     pub fn answered(&self) -> Option<At> {
         self.end.and_then(|(at, is_answered)| is_answered.then_some(at))
@@ -86,16 +114,25 @@ impl Ledger {
         latest
     }
 
-    pub(crate) fn begin(&mut self, node: NodeId, asked: At, work: Option<String>) {
+    pub(crate) fn begin(&mut self, node: NodeId, asked: At, subject: Option<Subject>) {
         self.open.push(self.requests.len());
         let (access, begun, first_sent, retried, end) = (None, None, None, None, None);
-        self.requests.push(Request { node, asked, access, begun, work, first_sent, retried, end });
+        self.requests.push(Request {
+            node,
+            asked,
+            access,
+            begun,
+            subject,
+            first_sent,
+            retried,
+            end,
+        });
     }
 
     /// Records the read or write of a client's oldest request. A client that has none has made a
     /// request of its own.
     pub(crate) fn set_access(&mut self, client: NodeId, at: At, access: Access) {
-        let position = self.oldest_open(client, None).unwrap_or(self.open.len());
+        let position = self.oldest_open(client, Addressee::Oldest).unwrap_or(self.open.len());
         if position == self.open.len() {
             self.begin(client, at, None);
         }
@@ -106,7 +143,7 @@ impl Ledger {
 
     /// Records a message that a client sends while it has a request.
     pub(crate) fn send(&mut self, client: NodeId, kind: u8, event: u32) {
-        let Some(position) = self.oldest_open(client, None) else { return };
+        let Some(position) = self.oldest_open(client, Addressee::Oldest) else { return };
         let request = &mut self.requests[self.open[position]];
         let (first_kind, first_event) = *request.first_sent.get_or_insert((kind, event));
         if kind == first_kind && event > first_event {
@@ -114,19 +151,17 @@ impl Ledger {
         }
     }
 
-    /// Ends the request of a unit of work, or else the node's oldest. Returns whether there was
-    /// one.
-    pub(crate) fn end(&mut self, node: NodeId, work: Option<&str>, end: (At, bool)) -> bool {
-        let Some(position) = self.oldest_open(node, work) else { return false };
+    /// Ends one of a node's requests. Returns whether there was such a one.
+    pub(crate) fn end(&mut self, node: NodeId, addressee: Addressee, end: (At, bool)) -> bool {
+        let Some(position) = self.oldest_open(node, addressee) else { return false };
         self.requests[self.open.remove(position)].end = Some(end);
         true
     }
 
-    fn oldest_open(&self, node: NodeId, work: Option<&str>) -> Option<usize> {
+    fn oldest_open(&self, node: NodeId, addressee: Addressee) -> Option<usize> {
         self.open.iter().position(|index| {
             let request = &self.requests[*index];
-            let is_other_work = work.zip(request.work.as_deref()).is_some_and(|(a, b)| a != b);
-            request.node == node && !is_other_work
+            request.node == node && request.is(addressee)
         })
     }
 

@@ -219,8 +219,10 @@ impl<P: ProtocolView> CostTracker<P> {
         }
 
         let now = At { event: index, time: sim.now() };
+        let known = self.lanes.lanes.steps.len();
         let steps = self.lanes.watch(protocol, event, sim, node, index);
-        self.ledger.watch(protocol, event, (node, now), steps.as_deref());
+        let served = &self.lanes.lanes.steps[known..];
+        self.ledger.watch(protocol, event, (node, now), steps.as_deref(), served);
 
         let at = sim.world().node(node);
         let me = sim.world().original(node);
