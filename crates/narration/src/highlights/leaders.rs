@@ -1,6 +1,6 @@
 //! Changes of leader, read from the roles of the nodes.
 
-use splitbrain_base::lang::LocalizedText;
+use splitbrain_base::lang::{Lang, LocalizedText};
 use splitbrain_base::localized;
 use splitbrain_presentation::cluster::roles::{RoleSpan, RoleStyle, TermKind};
 use splitbrain_presentation::events::lanes::{At, Clients};
@@ -80,11 +80,10 @@ impl Highlights {
             _ => localized!("leader", "领导者"),
         };
         let who = name(cluster, span.node);
-        let term = span.role.term.map(|term| {
-            let word = term.kind.word();
-            let number = term.number;
-            localized!("{} {number}", "{} {number}", word)
-        });
+        let term = span
+            .role
+            .term
+            .map(|term| LocalizedText::new(&term.label(Lang::En), &term.label(Lang::Zh)));
 
         let lead = match predecessor {
             None => localized!("{who} becomes the {}", "{who} 成为{}", role),

@@ -42,9 +42,18 @@ impl NodeRole {
         NodeRole { style, name, term: None, kind: RoleKind::Other }
     }
 
-    /// The same role in a term, view or ballot.
+    /// The same role in a term or view.
     pub const fn in_term(self, kind: TermKind, number: u32) -> NodeRole {
-        NodeRole { term: Some(RoleTerm { kind, number }), ..self }
+        NodeRole { term: Some(RoleTerm { kind, number, proposer: None }), ..self }
+    }
+
+    /// The same role in a ballot, whose proposer has a name such as `('P', 2)`. Round 0 has none.
+    pub const fn in_ballot(self, round: u32, proposer: (char, u16)) -> NodeRole {
+        let proposer = if round > 0 { Some(proposer) } else { None };
+        NodeRole {
+            term: Some(RoleTerm { kind: TermKind::Ballot, number: round, proposer }),
+            ..self
+        }
     }
 
     /// The role with its term, for instance `Leader · term 2`.
@@ -97,6 +106,8 @@ impl RoleStyle {
 pub struct RoleTerm {
     pub kind: TermKind,
     pub number: u32,
+    /// The letter and number of a ballot's proposer, which tell the ballots of one round apart.
+    pub proposer: Option<(char, u16)>,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -122,9 +133,13 @@ impl TermKind {
 }
 
 impl RoleTerm {
-    /// For instance `term 2`.
+    /// For instance `term 2`, or `ballot 2·P1`.
     pub fn label(self, lang: Lang) -> String {
-        format!("{} {}", self.kind.word().get(lang), self.number)
+        let (word, number) = (self.kind.word().get(lang), self.number);
+        match self.proposer {
+            Some((letter, nth)) => format!("{word} {number}·{letter}{nth}"),
+            None => format!("{word} {number}"),
+        }
     }
 }
 

@@ -3,7 +3,7 @@
 use std::fmt;
 
 use crate::atomic_commit::shared::transaction::{Id, Members};
-use crate::atomic_commit::shared::{Outcome, Vote};
+use crate::atomic_commit::shared::{Outcome, Vote, Who};
 use crate::paxos_acceptor;
 use crate::view::phrases::Phrases;
 
@@ -101,10 +101,10 @@ impl Values {
 pub struct AcceptorIndex(pub u16);
 
 impl AcceptorIndex {
-    pub fn name(self, id: Id) -> String {
+    pub fn name(self, id: Id) -> Who {
         match self.0 {
-            0 => format!("C{}", id.coordinator + 1),
-            rank => format!("A{}", rank + 1),
+            0 => Who { letter: 'C', number: id.coordinator + 1 },
+            rank => Who { letter: 'A', number: rank + 1 },
         }
     }
 }

@@ -1,6 +1,6 @@
 //! Multi-Paxos: the roles of nodes and the classes of messages.
 
-use splitbrain_presentation::cluster::roles::{MessageClass, NodeRole, Quorum, TermKind};
+use splitbrain_presentation::cluster::roles::{MessageClass, NodeRole, Quorum};
 
 use crate::multi_paxos::{Message, MultiPaxos, Role, State};
 use crate::replicated_log::view as shared;
@@ -13,7 +13,7 @@ pub fn role(state: &State) -> NodeRole {
         Role::Candidate(_) => CANDIDATE,
         Role::Leader(_) => LEADER,
     };
-    role.in_term(TermKind::Ballot, server.promised.round)
+    role.in_ballot(server.promised.round, ('S', server.promised.proposer.0 + 1))
 }
 
 /// The quorums of phase 1 and phase 2.

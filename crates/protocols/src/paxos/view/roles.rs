@@ -1,10 +1,8 @@
 //! Paxos: the roles of nodes and the classes of messages.
 
-use splitbrain_presentation::cluster::roles::{
-    MessageClass, NodeRole, Quorum, RoleStyle, TermKind,
-};
+use splitbrain_presentation::cluster::roles::{MessageClass, NodeRole, Quorum, RoleStyle};
 
-use crate::paxos::{Message, Paxos, Phase, State};
+use crate::paxos::{Ballot, Message, Paxos, Phase, State};
 use crate::view::roles::{ACCEPTOR, LEARNER};
 
 const PROPOSER: NodeRole = NodeRole::new(RoleStyle::Member, "Proposer", "提议者");
@@ -13,18 +11,22 @@ pub fn role(state: &State) -> NodeRole {
     match state {
         State::Proposer(proposer) => match &proposer.phase {
             Phase::Idle | Phase::BackingOff => PROPOSER,
-            Phase::Preparing { ballot, .. } => NodeRole { style: RoleStyle::Candidate, ..PROPOSER }
-                .in_term(TermKind::Ballot, ballot.round),
+            Phase::Preparing { ballot, .. } => {
+                in_ballot(NodeRole { style: RoleStyle::Candidate, ..PROPOSER }, *ballot)
+            }
             Phase::Accepting { proposal } => {
-                let leading = NodeRole { style: RoleStyle::Leader, ..PROPOSER };
-                leading.in_term(TermKind::Ballot, proposal.ballot.round)
+                in_ballot(NodeRole { style: RoleStyle::Leader, ..PROPOSER }, proposal.ballot)
             }
         },
-        State::Acceptor(acceptor) => acceptor
-            .promised
-            .map_or(ACCEPTOR, |ballot| ACCEPTOR.in_term(TermKind::Ballot, ballot.round)),
+        State::Acceptor(acceptor) => {
+            acceptor.promised.map_or(ACCEPTOR, |ballot| in_ballot(ACCEPTOR, ballot))
+        }
         State::Learner(_) => LEARNER,
     }
+}
+
+fn in_ballot(role: NodeRole, ballot: Ballot) -> NodeRole {
+    role.in_ballot(ballot.round, ('P', ballot.proposer.0 + 1))
 }
 
 /// The quorums of phase 1 and phase 2.

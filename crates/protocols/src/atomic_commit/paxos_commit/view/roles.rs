@@ -1,10 +1,11 @@
 //! Paxos Commit: the roles of nodes and the classes of messages.
 
-use splitbrain_presentation::cluster::roles::{MessageClass, NodeRole, Quorum, TermKind};
+use splitbrain_presentation::cluster::roles::{MessageClass, NodeRole, Quorum};
 use splitbrain_sim::protocol::NodeId;
 
 use crate::atomic_commit::paxos_commit::acceptor::Leadership;
 use crate::atomic_commit::paxos_commit::{Message, PaxosCommit, State};
+use crate::atomic_commit::shared::Ballot;
 use crate::atomic_commit::shared::view::roles::{COORDINATOR, participant};
 use crate::view::roles::{ACCEPTOR, CANDIDATE, LEADER};
 
@@ -13,12 +14,14 @@ pub fn role(protocol: &PaxosCommit, me: NodeId, state: &State) -> NodeRole {
         State::Acceptor(acceptor) => acceptor,
         State::Participant(node) => return participant(&node.bank),
     };
-    let undecided = acceptor.cases.values().next_back().filter(|case| case.outcome.is_none());
-    match undecided.map(|case| &case.lead) {
-        Some(Leadership::Asks { ballot, .. }) => CANDIDATE.in_term(TermKind::Ballot, ballot.round),
-        Some(Leadership::Proposes { proposal, .. }) => {
-            LEADER.in_term(TermKind::Ballot, proposal.ballot.round)
-        }
+    let undecided = acceptor.cases.iter().next_back().filter(|(_, case)| case.outcome.is_none());
+    let in_ballot = |role: NodeRole, ballot: Ballot, id| {
+        let leader = ballot.proposer.name(id);
+        role.in_ballot(ballot.round, (leader.letter, leader.number))
+    };
+    match undecided.map(|(id, case)| (*id, &case.lead)) {
+        Some((id, Leadership::Asks { ballot, .. })) => in_ballot(CANDIDATE, *ballot, id),
+        Some((id, Leadership::Proposes { proposal, .. })) => in_ballot(LEADER, proposal.ballot, id),
         _ if protocol.is_own_acceptor(me) => ACCEPTOR,
         _ => COORDINATOR,
     }
