@@ -5,6 +5,7 @@ use std::rc::Rc;
 
 use splitbrain_base::lang::{Lang, LocalizedText};
 use splitbrain_scenario::scenario::TimedRequest;
+use splitbrain_sim::fault::Fault;
 use splitbrain_sim::protocol::NodeId;
 use splitbrain_sim::request_text::RequestText;
 
@@ -43,6 +44,10 @@ pub trait RingRun {
     /// among [`RunWords::remarks`].
     fn reports(&self, _event: u32) -> Vec<Report> {
         Vec::new()
+    }
+    /// Whether a node has put off a retry, which it would have sent before engine epoch 10.
+    fn has_put_off_retry(&self) -> bool {
+        false
     }
     /// Says how many keys have another owner at a moment than at the start of the run.
     fn total_move(&self, _at: Moment) -> Option<LocalizedText> {
@@ -207,6 +212,10 @@ pub trait SimulatedRun {
     /// message in flight, in the order of their variant numbers.
     fn lies(&self, _message: u32, _at: Moment) -> Vec<String> {
         Vec::new()
+    }
+    /// Returns whether a fault would have no effect right after the first `applied` events.
+    fn would_be_idle(&self, _fault: &Fault, _applied: u32) -> bool {
+        false
     }
     /// Returns whether an event is a crash that tears a write.
     fn tears_write(&self, _event: u32) -> bool {

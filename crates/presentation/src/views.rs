@@ -176,6 +176,10 @@ pub trait RingView<P: Protocol = Self> {
     fn reports(&self, _seen: &P::Observer, _event: u32) -> Vec<Report> {
         Vec::new()
     }
+    /// Whether a node has put off a retry, because it had only just sent the message.
+    fn has_put_off_retry(&self, _seen: &P::Observer) -> bool {
+        false
+    }
     /// Says how many keys have another owner after `applied` events than at first.
     fn total_move(&self, _seen: &P::Observer, _applied: u32) -> Option<LocalizedText> {
         None

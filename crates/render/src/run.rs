@@ -77,9 +77,11 @@ impl Run {
 }
 
 /// Says why a run may differ from the one that its link was made from.
-pub fn mismatch(provenance: Provenance, scenario: &Scenario, trace_hash: u64) -> Option<String> {
+pub fn mismatch(provenance: Provenance, scenario: &Scenario, sides: &[Played]) -> Option<String> {
     let epoch = provenance.epoch;
-    match provenance.compare_run(scenario, trace_hash) {
+    let has_put_off = sides.iter().any(|side| side.player.ring().has_put_off_retry());
+    let made = if has_put_off { provenance } else { provenance.without_retry_put_off(scenario) };
+    match made.compare_run(scenario, comparison::trace_hash(sides)) {
         Comparison::Same | Comparison::Unsaid => None,
         Comparison::Differs => Some(
             "this run differs from the one that was shared: the link was edited, or this is a bug"

@@ -84,3 +84,9 @@ pub fn corrected_in(protocol: &str, key: &str, value: &str) -> Option<u32> {
     // Until then it divided a hash of the key's slot, and not the slot.
     ((protocol, key, value) == ("ring", "algo", "modulo")).then_some(9)
 }
+
+/// The engine epoch that last changed the runs of a protocol with puts or gets, and no others.
+pub fn traffic_corrected_in(protocol: &str) -> Option<u32> {
+    // Until then it resent them at the next gossip tick, however young they were.
+    (protocol == "ring").then_some(10)
+}

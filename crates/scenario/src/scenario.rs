@@ -17,7 +17,7 @@ use crate::writer_names::WriterNames;
 
 /// The version of the simulator's behaviour, which links and files record. It changes exactly when
 /// some scenario would produce a different run.
-pub const ENGINE_EPOCH: u32 = 9;
+pub const ENGINE_EPOCH: u32 = 10;
 
 /// The complete input of a simulated run, and its narration. The same scenario always produces the
 /// same run.

@@ -3,7 +3,7 @@
 use splitbrain_narration::ending::Ending;
 use splitbrain_scenario_testkit::runs;
 
-use crate::cli::commands::splitbrain;
+use crate::cli::commands::{printed, splitbrain};
 use crate::cli::timeline::{rendered, texts};
 
 fn explained(text: &str) -> String {
@@ -158,4 +158,41 @@ fn the_ring_names_a_few_moved_keys() {
     named.sort();
     named.dedup();
     assert_eq!(named, ["key13", "key15", "key16", "key19", "key4"]);
+}
+
+#[test]
+fn a_read_after_an_operators_request_has_its_own_answer() {
+    let reads = ["D: join\nwait 1s\nD", "A: weight 2\nwait 1s\nA", "A: move 1 to 457\nwait 1s\nA"];
+    for steps in reads {
+        let told = explained(&format!("scenario ring.small.sandbox spare=1\n{steps}: read key4\n"));
+        assert!(told.contains("key4") && !told.contains("gets no answer"), "{told}");
+    }
+}
+
+#[test]
+fn a_write_just_before_a_gossip_tick_is_stored_once() {
+    let events = printed(&["run", "-"], "scenario ring r=1\nat 91ms\nA: write key1\n");
+    assert!(events.contains("key1 stored as v1") && !events.contains("v2"), "{events}");
+}
+
+#[test]
+fn a_second_join_says_how_many_of_its_copies_the_first_still_owes() {
+    let told = explained("scenario ring spare=2\nwait 100ms\nE: join\nwait 5ms\nF: join\n");
+    assert!(told.contains("71 copies have to be transferred."), "{told}");
+    assert!(told.contains("161 copies have to be transferred, including "), "{told}");
+}
+
+#[test]
+fn an_old_link_warns_only_if_its_run_puts_off_a_retry() {
+    let warning = |link: &str| String::from_utf8(splitbrain(&["run", link], "").stderr).unwrap();
+    assert!(warning("ring?r=1&q=91-0-pkey1&e=3").contains("made with engine 3"));
+    assert!(warning("ring?r=1&q=91-0-pkey1&e=3.f9ab1afa").contains("the run has changed"));
+    assert!(warning("ring?algo=modulo&q=10-0-pkey1&e=3").contains("made with engine 3"));
+    for same in ["ring?r=1&q=10-0-pkey1&e=3", "ring.first?e=9", "ring?r=1&q=91-0-pkey1&e=10"] {
+        assert_eq!(warning(same), "", "{same}");
+    }
+
+    // Only a link with reads or writes can need the new epoch.
+    let link = |name| printed(&["link", "encode", name], "");
+    assert!(link("ring.crash").contains("e=10.") && link("ring.eight").contains("e=3."));
 }

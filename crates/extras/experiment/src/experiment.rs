@@ -5,7 +5,7 @@ use splitbrain_presentation::measures::{DEADLINE_MS_DEFAULT, Measure};
 use splitbrain_presentation::player::ClusterInfo;
 use splitbrain_presentation::request_form::Entry;
 use splitbrain_scenario::annotation::is_annotation;
-use splitbrain_scenario::frozen::corrected_in;
+use splitbrain_scenario::frozen::{corrected_in, traffic_corrected_in};
 use splitbrain_scenario::link::Provenance;
 use splitbrain_scenario::registry::{self, ProtocolInfo};
 use splitbrain_scenario::scenario::{Scenario, Story};
@@ -138,6 +138,9 @@ impl Experiment {
             for Vary { key, values } in &self.vary {
                 let epochs = values.iter().filter_map(|value| corrected_in(protocol, key, value));
                 epoch = epochs.fold(epoch, u32::max);
+            }
+            if self.load.is_some() {
+                epoch = epoch.max(traffic_corrected_in(protocol).unwrap_or(0));
             }
         }
         epoch

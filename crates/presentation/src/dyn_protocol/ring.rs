@@ -52,6 +52,10 @@ trait ErasedRingWords {
         seen.get().map_or_else(Vec::new, |seen| self.0.ring_view().reports(seen, event))
     }
 
+    fn has_put_off_retry(&self, seen: &OrDefault) -> bool {
+        seen.get().is_some_and(|seen| self.0.ring_view().has_put_off_retry(seen))
+    }
+
     fn total_move(&self, seen: &OrDefault, applied: u32) -> Option<LocalizedText> {
         self.0.ring_view().total_move(seen.get()?, applied)
     }

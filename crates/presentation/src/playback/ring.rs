@@ -41,6 +41,10 @@ impl<P: ProtocolView> RingRun for Playback<P> {
         self.protocol().ring_view().reports(self.run.observer(), event)
     }
 
+    fn has_put_off_retry(&self) -> bool {
+        self.protocol().ring_view().has_put_off_retry(self.run.observer())
+    }
+
     fn total_move(&self, at: Moment) -> Option<LocalizedText> {
         self.protocol().ring_view().total_move(self.run.observer(), at.applied)
     }

@@ -19,6 +19,7 @@ use crate::hash_ring::membership::Status;
 use crate::hash_ring::messages::{
     Answer, Ask, ForwardedGet, Message, Note, Request, Value, Version,
 };
+use crate::hash_ring::resends::ReplyDue;
 use crate::hash_ring::{Algorithm, Asked, HashRing, State};
 
 /// The number of gossip periods for which the receiving node retries a request.
@@ -96,7 +97,7 @@ impl State {
         self.asks_made = self.asks_made.max(incarnation.wrapping_mul(1_000)).wrapping_add(1);
         let ask = Ask { coordinator: me, serial: self.asks_made, key };
 
-        self.asks.push(Asked { ask, is_put, tries: 0 });
+        self.asks.push(Asked { ask, is_put, tries: 0, due: ReplyDue::default() });
         self.forward_request(ring, me, self.asks.len() - 1, fx);
     }
 
@@ -109,7 +110,7 @@ impl State {
         index: usize,
         fx: &mut Effects<HashRing>,
     ) {
-        let Asked { ask, is_put, tries } = self.asks[index];
+        let Asked { ask, is_put, tries, .. } = self.asks[index];
         let list = ring.preference_list(&self.placing, ask.key);
 
         // `reads=spread` is a variant: each get starts at another replica, which relieves the owner
@@ -118,6 +119,14 @@ impl State {
         let turn =
             if is_put { 0 } else { (first.wrapping_add(tries)) as usize % list.len().max(1) };
         let Some(target) = list.get(turn).copied() else { return };
+
+        // Only a first try can leave just before a tick. A put stays at its owner, whereas a get
+        // may be passed on.
+        self.asks[index].due = match (tries, is_put) {
+            (0, true) if target != me => ReplyDue::of_write(ring, fx),
+            (0, false) => ReplyDue::of_read(ring, fx),
+            _ => ReplyDue::default(),
+        };
 
         // The request has not been forwarded yet. If this node is the target, it needs no message.
         let (forwarded, passed) = (false, None);
@@ -132,16 +141,22 @@ impl State {
         }
     }
 
-    /// Runs once per gossip period: resends unanswered client requests, and fails those that have
-    /// used up their retries.
+    /// Runs once per gossip period: resends the client requests whose replies are overdue, and
+    /// fails those that have used up their retries.
     pub(crate) fn retry_requests(
         &mut self,
         ring: &HashRing,
         me: NodeId,
         fx: &mut Effects<HashRing>,
     ) {
+        let mut overdue = Vec::new();
         for asked in &mut self.asks {
-            asked.tries += 1;
+            if asked.due.take_is_ahead(fx) {
+                self.has_put_off_retry.0 = true;
+            } else {
+                asked.tries += 1;
+                overdue.push(asked.ask.serial);
+            }
         }
 
         let expired = self.asks.iter().filter(|asked| asked.tries > TRIES_MAX);
@@ -153,8 +168,7 @@ impl State {
         }
 
         // A request that this node answers itself leaves the list, so each is looked up again.
-        let numbers: Vec<u32> = self.asks.iter().map(|asked| asked.ask.serial).collect();
-        for number in numbers {
+        for number in overdue {
             let found = self.asks.iter().position(|asked| asked.ask.serial == number);
             if let Some(index) = found {
                 self.forward_request(ring, me, index, fx);

@@ -19,6 +19,7 @@ use splitbrain_sim::time::Span;
 use crate::hash_ring::arcs::ArcSet;
 use crate::hash_ring::membership::Status;
 use crate::hash_ring::messages::{Message, Note, QueryId, Timer, Version};
+use crate::hash_ring::resends::ReplyDue;
 use crate::hash_ring::table::Table;
 use crate::hash_ring::{HashRing, State, Written};
 
@@ -90,6 +91,7 @@ impl State {
         self.tries = 0;
         for written in &mut self.written {
             written.acked.clear();
+            written.due = ReplyDue::default();
         }
         self.mark_all_writes_pending();
     }
@@ -115,7 +117,7 @@ impl State {
     }
 
     /// Fetches missing arcs, and sends each pending write to the replicas that have not confirmed
-    /// it.
+    /// it, unless they have just been sent it.
     pub(crate) fn fetch_and_replicate(
         &mut self,
         ring: &HashRing,
@@ -126,7 +128,12 @@ impl State {
 
         for key in std::mem::take(&mut self.pending.0) {
             let Some(index) = self.index_of(key) else { continue };
-            self.replicate_write(ring, me, index, fx);
+            let is_early = self.written[index].due.take_is_ahead(fx);
+            if is_early && !self.is_kept(ring, &self.written[index]) {
+                self.has_put_off_retry.0 = true;
+            } else {
+                self.replicate_write(ring, me, index, fx);
+            }
             if !self.is_settled_write(ring, me, &self.written[index]) {
                 self.pending.0.push(key);
             }

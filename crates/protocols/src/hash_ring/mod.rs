@@ -74,8 +74,8 @@
 //! - Rule 5, in `client.rs`: `on_get`; in `put.rs`: `on_put`. It is ours.
 //! - Rule 6, in `data.rs`: `request_drop_confirmations`, `on_check`, `on_holds`. It is ours.
 //! - Rule 7, in `put.rs`, which follows Dynamo's §4.5 step by step; gets and retries are in
-//!   `client.rs`. Counters replace Dynamo's vector clocks (§4.4), so `reversioning.rs` is ours.
-//!   There is no hinted handoff (§4.6).
+//!   `client.rs`, and `resends.rs` says when one is due. Counters replace Dynamo's vector clocks
+//!   (§4.4), so `reversioning.rs` is ours. There is no hinted handoff (§4.6).
 //! - Rule 8, in `bounded_loads.rs`: `apply_load_bounds`.
 //!
 //! `observer.rs` checks the properties, among them the monotonicity of Karger et al. (§4.1). No
@@ -101,6 +101,7 @@ mod params;
 mod pooled;
 mod preference_list;
 mod put;
+mod resends;
 mod reversioning;
 mod sides;
 mod slots;
@@ -119,6 +120,7 @@ use splitbrain_sim::world_view::WorldView;
 use crate::hash_ring::arcs::ArcSet;
 use crate::hash_ring::history::MembershipHistory;
 use crate::hash_ring::membership::{Delta, Entry, Status};
+use crate::hash_ring::resends::ReplyDue;
 use crate::hash_ring::stored_writes::StoredWrites;
 use crate::hash_ring::table::{Placement, PlacementCache};
 use crate::incremental::Uncompared;
@@ -203,6 +205,8 @@ pub struct Written {
     pub over: Vec<Version>,
     /// The nodes that have confirmed this version or a later one, under the current placement.
     pub acked: Vec<NodeId>,
+    /// When the replies of the other replicas are due.
+    due: ReplyDue,
 }
 
 /// A client's get or put that this node has received, and how often it has been retried.
@@ -211,6 +215,8 @@ pub struct Asked {
     pub ask: Ask,
     pub is_put: bool,
     pub tries: u32,
+    /// When the reply to its first try is due.
+    due: ReplyDue,
 }
 
 /// The state of one node of the ring.
@@ -249,6 +255,8 @@ pub struct State {
     puts: Vec<(Ask, Version)>,
     /// The gets and puts that this node has received from clients and not answered yet.
     asks: Vec<Asked>,
+    /// Whether a retry has been put off since the node started, for the observer.
+    has_put_off_retry: Uncompared<bool>,
     /// The serial number of the latest request that this node has received.
     asks_made: u32,
     /// The latest answers to clients, and the number of all answers.
@@ -414,6 +422,7 @@ impl Protocol for HashRing {
             version: *version,
             over: Vec::new(),
             acked: Vec::new(),
+            due: ReplyDue::default(),
         });
         // Suspicions restart their timeout, or one read from disk would never expire.
         let suspects = record.view.iter().filter(|(_, entry)| entry.status == Status::Suspect);
@@ -434,6 +443,7 @@ impl Protocol for HashRing {
             confirmed: Vec::new(),
             puts: Vec::new(),
             asks: Vec::new(),
+            has_put_off_retry: Uncompared(false),
             asks_made: 0,
             answered: Vec::new(),
             answers: 0,

@@ -140,6 +140,7 @@ pub struct Observer {
     pub(super) changes: Uncompared<ChangeLog>,
     pub(super) journal: Uncompared<Journal>,
     pub(crate) evidence: Reported,
+    pub(super) has_put_off_retry: Uncompared<bool>,
 }
 
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
@@ -242,6 +243,7 @@ impl Observer {
                     self.look_at_numbers(id, state);
                 }
                 self.look_at_answers(ring, id, state, found);
+                self.has_put_off_retry.0 |= state.has_put_off_retry.0;
             }
             if may_have_synced {
                 self.look_at_arcs(ring, world, id, found);

@@ -22,6 +22,7 @@ use splitbrain_sim::protocol::{Effects, NodeId};
 use splitbrain_sim::request_text::RequestText;
 
 use crate::hash_ring::messages::{Ask, Message, Note, QueryId, Version};
+use crate::hash_ring::resends::ReplyDue;
 use crate::hash_ring::{HashRing, State, Written};
 
 impl State {
@@ -79,7 +80,7 @@ impl State {
 
     /// Sends this node's write of `key`, if any, to the replicas that have not confirmed it.
     pub(crate) fn replicate_key(
-        &self,
+        &mut self,
         ring: &HashRing,
         me: NodeId,
         key: RequestText,
@@ -93,18 +94,19 @@ impl State {
     /// Sends the write `written[index]` to the nodes of its preference list that have not confirmed
     /// it (step 4).
     pub(crate) fn replicate_write(
-        &self,
+        &mut self,
         ring: &HashRing,
         me: NodeId,
         index: usize,
         fx: &mut Effects<HashRing>,
     ) {
-        let write = &self.written[index];
         let query = self.query_id(ring, me);
+        let write = &mut self.written[index];
         for node in ring.preference_list(&self.placing, write.key) {
             if node != me && !write.acked.contains(&node) {
                 let (key, version) = (write.key, write.version);
                 fx.send(node, Message::Replicate { serial: query, key, version });
+                write.due = ReplyDue::of_write(ring, fx);
             }
         }
     }

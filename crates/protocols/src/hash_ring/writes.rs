@@ -4,6 +4,7 @@ use splitbrain_sim::protocol::NodeId;
 use splitbrain_sim::request_text::RequestText;
 
 use crate::hash_ring::messages::Version;
+use crate::hash_ring::resends::ReplyDue;
 use crate::hash_ring::stored_writes::StoredWrites;
 use crate::hash_ring::{HashRing, State, Written};
 
@@ -18,7 +19,7 @@ impl State {
     /// `over` lists the versions that it supersedes, and is empty unless this node assigned the
     /// version.
     pub fn write(&mut self, key: RequestText, version: Version, over: Vec<Version>) -> bool {
-        let write = Written { key, version, over, acked: Vec::new() };
+        let write = Written { key, version, over, acked: Vec::new(), due: ReplyDue::default() };
         match self.written.binary_search_by_key(&key, |write| write.key) {
             Ok(index) if self.written[index].version >= version => return false,
             Ok(index) => self.written[index] = write,

@@ -11,6 +11,7 @@ mod growth;
 mod hash_ring;
 mod hash_ring_picture;
 mod hash_ring_reports;
+mod hash_ring_retries;
 mod lock;
 mod log_clients;
 mod memory;

@@ -20,7 +20,6 @@ use splitbrain_experiment::valid::ValidExperiment;
 use splitbrain_experiment_runs::measure_batch;
 use splitbrain_import::decode as decode_file;
 use splitbrain_mermaid::DiagramPlayer;
-use splitbrain_presentation::comparison::trace_hash;
 use splitbrain_presentation::events::diagram::hideable::Hideable;
 use splitbrain_presentation::written::WrittenRun;
 use splitbrain_render::display::{DisplayOptions, without_query};
@@ -171,7 +170,7 @@ fn answer(Request { input, name, script, pictures }: Request) -> Result<Response
     let Some(subject) = subject(opened, &mut response)? else { return Ok(response) };
     // A reader who opens a diagram gets its text as it is written.
     if let InputKind::Mermaid(text) = &kind {
-        let link = splitbrain_mermaid::link::encode(text);
+        let link = splitbrain_mermaid::link::pack(text);
         response.link = link.map_err(|error| error.message().en)?;
     }
     // A reader who opens the figure gets the author's text, unless keys have changed its run.
@@ -206,8 +205,7 @@ fn subject(opened: Opened, response: &mut Response) -> Result<Option<Subject>, S
             for side in &mut sides {
                 while !side.player.advance(u32::MAX).finished {}
             }
-            let hash = trace_hash(&sides);
-            warnings.extend(decoded.provenance.and_then(|made| mismatch(made, &scenario, hash)));
+            warnings.extend(decoded.provenance.and_then(|made| mismatch(made, &scenario, &sides)));
             let run = Run::new(scenario, sides)?;
             response.link.clone_from(&run.payload);
             Subject::Run(run)

@@ -42,22 +42,22 @@ impl Provenance {
     /// Like [`Provenance::here`], with the oldest epoch since 3 that runs the scenario the same, so
     /// that links which an epoch does not concern stay as they are.
     pub fn of(scenario: &Scenario, trace_hash: Option<u64>) -> Provenance {
-        let network = &scenario.network;
-        let may_be_ordered = network.default.fifo
-            || !network.links.is_empty()
-            || scenario.protocol == "own"
-            || !scenario.compared_with.is_empty();
-        let duplicates =
-            scenario.faults.iter().any(|it| matches!(it.fault, Fault::Duplicate { .. }));
-        let of_engine = if may_be_ordered && duplicates { 4 } else { 3 };
-        let mut epoch = scenario.base.and_then(frozen::since).unwrap_or(of_engine);
-        let sides = scenario.compared_with.iter().map(|side| (side.protocol, &side.params));
-        for (protocol, params) in sides.chain([(scenario.protocol, &scenario.params)]) {
-            for (key, value) in params.changed() {
-                epoch = epoch.max(frozen::corrected_in(protocol, key, value).unwrap_or(0));
-            }
+        let mut epoch = epoch_of_settings(scenario);
+        if scenario.requests.iter().any(|it| it.word.as_str().starts_with(['p', 'g'])) {
+            let sides = scenario.compared_with.iter().map(|side| side.protocol);
+            let corrected =
+                sides.chain([scenario.protocol]).filter_map(frozen::traffic_corrected_in);
+            epoch = corrected.fold(epoch, u32::max);
         }
         Provenance { epoch, ..Provenance::here(trace_hash) }
+    }
+
+    /// The same provenance for a run in which the ring has put off no retry, so that epoch 10 does
+    /// not concern it. Where there is a hash, that says so already.
+    pub fn without_retry_put_off(self, scenario: &Scenario) -> Provenance {
+        let is_unchanged = self.hash.is_none() && self.epoch >= epoch_of_settings(scenario);
+        let epoch = if is_unchanged { Provenance::of(scenario, None).epoch } else { 0 };
+        Provenance { epoch: epoch.max(self.epoch), ..self }
     }
 
     pub fn compare(self, trace_hash: u64) -> Comparison {
@@ -105,6 +105,25 @@ impl Provenance {
         let hash = hash.map(|hash| read_hash(hash.text).ok_or_else(bad)).transpose()?;
         Ok(Provenance { epoch, hash })
     }
+}
+
+/// The oldest epoch since 3 that gives the scenario's story, settings and faults their meaning.
+fn epoch_of_settings(scenario: &Scenario) -> u32 {
+    let network = &scenario.network;
+    let may_be_ordered = network.default.fifo
+        || !network.links.is_empty()
+        || scenario.protocol == "own"
+        || !scenario.compared_with.is_empty();
+    let duplicates = scenario.faults.iter().any(|it| matches!(it.fault, Fault::Duplicate { .. }));
+    let of_engine = if may_be_ordered && duplicates { 4 } else { 3 };
+    let mut epoch = scenario.base.and_then(frozen::since).unwrap_or(of_engine);
+    let sides = scenario.compared_with.iter().map(|side| (side.protocol, &side.params));
+    for (protocol, params) in sides.chain([(scenario.protocol, &scenario.params)]) {
+        for (key, value) in params.changed() {
+            epoch = epoch.max(frozen::corrected_in(protocol, key, value).unwrap_or(0));
+        }
+    }
+    epoch
 }
 
 fn may_differ_from_epoch_2(scenario: &Scenario) -> bool {

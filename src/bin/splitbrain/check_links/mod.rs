@@ -14,7 +14,6 @@ use std::io::Write;
 use std::path::PathBuf;
 
 use clap::Args;
-use splitbrain::presentation::comparison;
 use splitbrain::scenario::text::{Diagnostic, header};
 use splitbrain_mermaid::detect::is_mermaid;
 use splitbrain_render::input::{InputKind, classify};
@@ -26,6 +25,7 @@ use crate::check_links::files::Findings;
 use crate::check_links::finder::Found;
 use crate::error::{CliError, Outcome, file_error, invalid};
 use crate::output::{note, warn};
+use crate::printable::shortened;
 use crate::progress::Progress;
 use crate::simulation::{Snapshots, simulate};
 use crate::text_scenario::TextScenario;
@@ -97,7 +97,8 @@ pub fn check_links(args: &CheckLinksArgs, out: &mut impl Write) -> Result<Outcom
     drop(progress);
     for (link, line, error) in &broken {
         let content = link.payload.lines().nth(*line as usize - 1).unwrap_or_default();
-        writeln!(out, "{}: {}\n    {error}", link.place(*line), content.trim())?;
+        let (content, error) = (shortened(content.trim()), shortened(error));
+        writeln!(out, "{}: {content}\n    {error}", link.place(*line))?;
     }
     for (path, invalid) in &unreadable {
         let (file, why) = (path.display(), invalid.refusal("").en);
@@ -159,9 +160,8 @@ fn check(link @ Link { payload, file, .. }: &Link) -> Result<(), CliError> {
             }
             let sides = simulate(&decoded.scenario, Snapshots::Few, &Progress::hidden())?;
             of_runs(&sides).iter().for_each(|it| note(format!("{place}: {}", it.text.en)));
-            let hash = comparison::trace_hash(&sides);
             let warning =
-                decoded.provenance.and_then(|made| mismatch(made, &decoded.scenario, hash));
+                decoded.provenance.and_then(|made| mismatch(made, &decoded.scenario, &sides));
             warning.map_or(Ok(()), |warning| Err(invalid(warning)))
         }
         Opened::Trace(link, options) => link.source.read_with(&options).map(drop).map_err(invalid),

@@ -195,7 +195,9 @@ pub(crate) fn check_provenance(model: &mut Model) {
     }
     let Some(made) = model.provenance.take() else { return };
     let Some(scenario) = model.run().and_then(|run| run.whole.as_ref()) else { return };
-    model.notices.banner = match made.compare_run(scenario, model.trace_hash()) {
+    let has_put_off = model.runs.iter().any(|run| run.player.borrow().ring().has_put_off_retry());
+    let of_run = if has_put_off { made } else { made.without_retry_put_off(scenario) };
+    model.notices.banner = match of_run.compare_run(scenario, model.trace_hash()) {
         Comparison::Same | Comparison::Unsaid => return,
         Comparison::OlderEngine if made.hash.is_some() => {
             Some(problems::changed_run(made.epoch, ENGINE_EPOCH))

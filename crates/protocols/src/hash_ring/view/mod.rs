@@ -359,6 +359,10 @@ impl RingView for HashRing {
         reports::reports(self, &seen.journal.0, event)
     }
 
+    fn has_put_off_retry(&self, seen: &Observer) -> bool {
+        seen.has_put_off_retry.0
+    }
+
     fn total_move(&self, seen: &Observer, applied: u32) -> Option<LocalizedText> {
         reports::total_move(self, seen.journal.0.until(applied))
     }

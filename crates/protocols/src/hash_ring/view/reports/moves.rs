@@ -122,7 +122,7 @@ pub fn report(ring: &HashRing, before: &JournalEntry, now: &JournalEntry) -> Opt
         _ => report.add(shares(&moves.donors, StaticText::new(" gives up", "交出"))),
     }
     if !moves.is_plain && (count > 0 || copies > 0) {
-        report.add(transfers(&moves));
+        report.add(transfers(&moves, copies_overdue(ring, before, now)));
     }
     if change.is_disputed {
         report.add(localized!(
@@ -141,7 +141,7 @@ impl Moves {
         let arcs = moved_parts(&old, &new).into_iter().map(|(low, high, ..)| (low, high));
         let (arcs, reachable) = (ArcSet::of(arcs.collect()), reachable_arcs(step));
         let count = change.keys.count_in(ring, &arcs);
-        let copies = copies_due(ring, step, &new, &reachable);
+        let copies = copies_due(ring, step, &reachable, &|node| new.kept(node).clone());
 
         let flows = change.keys.flows(ring, &old, &new);
         let mut donors = Vec::from_iter(flows.iter().map(|(from, _, keys)| (*from, *keys)));
@@ -240,16 +240,27 @@ fn renumbered(ring: &HashRing, old: &Placement, new: &Placement) -> Vec<NodeId> 
     nodes
 }
 
-/// Returns the number of copies that reachable replicas lack and can get.
-fn copies_due(ring: &HashRing, now: &JournalEntry, placing: &Placement, reachable: &ArcSet) -> u32 {
+/// Returns the number of copies in their `wanted` arcs that reachable replicas lack and can get.
+fn copies_due(
+    ring: &HashRing,
+    now: &JournalEntry,
+    reachable: &ArcSet,
+    wanted: &dyn Fn(NodeId) -> ArcSet,
+) -> u32 {
     let mut copies = 0;
-    for node in placing.members.iter().map(|member| member.node) {
+    for node in now.ring.now.members.iter().map(|member| member.node) {
         if now.reach[node.index()] == Reach::Reachable {
-            let lacking = placing.kept(node).minus(&now.held[node.index()]);
+            let lacking = wanted(node).minus(&now.held[node.index()]);
             copies += now.keys.count_in(ring, &lacking.intersection(reachable));
         }
     }
     copies
+}
+
+/// Returns how many of the copies that are due `now` were due `before` that step too.
+fn copies_overdue(ring: &HashRing, before: &JournalEntry, now: &JournalEntry) -> u32 {
+    let (old, new) = (before.ring.now.placing(ring), now.ring.now.placing(ring));
+    copies_due(ring, now, &reachable_arcs(now), &|node| new.kept(node).intersection(old.kept(node)))
 }
 
 /// Sums up flows by their new owner.
@@ -287,10 +298,11 @@ fn shares(owners: &[(NodeId, u64)], verb: StaticText) -> LocalizedText {
 }
 
 /// Says how many copies have to be transferred, which is not the number of keys that change owner.
-fn transfers(moves: &Moves) -> LocalizedText {
+/// The `overdue` ones among them are left from earlier changes.
+fn transfers(moves: &Moves, overdue: u32) -> LocalizedText {
     let (copies, each) = (moves.copies, moves.copies_each);
     let (noun, have) = if copies == 1 { ("copy", "has") } else { ("copies", "have") };
-    match (copies, each) {
+    let all = match (copies, each) {
         (0, _) if moves.is_any_stranded => {
             localized!("no copy can be transferred", "没有副本可供传输")
         }
@@ -304,6 +316,14 @@ fn transfers(moves: &Moves) -> LocalizedText {
         _ => localized!(
             "with {each} copies of each key, {copies} {noun} {have} to be transferred",
             "每个键有 {each} 个副本，共需传输 {copies} 个副本"
+        ),
+    };
+    match overdue {
+        0 => all,
+        _ => localized!(
+            "{}, including {overdue} still due from before",
+            "{}，其中 {overdue} 个是此前尚未传完的",
+            all
         ),
     }
 }
