@@ -1,17 +1,18 @@
 //! A run as a Mermaid diagram with its scenario's title and written notes.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 use std::ops::Range;
 
 use splitbrain_base::lang::Lang;
 use splitbrain_layout::font::Font;
 use splitbrain_narration::Narration;
 use splitbrain_narration::story::cues::notes_on_side;
+use splitbrain_presentation::cluster::roles::MessageClass;
 use splitbrain_presentation::events::diagram::hideable::Hideable;
 use splitbrain_presentation::export::mermaid;
 use splitbrain_presentation::export::mermaid::Prose;
 use splitbrain_presentation::notes::Note;
-use splitbrain_presentation::player::{Moment, Player};
+use splitbrain_presentation::player::{EventCategory, Moment, Player};
 use splitbrain_scenario::scenario::Scenario;
 use splitbrain_sim::sort::sort_by_number;
 use splitbrain_sim::time::Time;
@@ -37,7 +38,9 @@ pub fn with_notes(
     // The narration has the notes beyond the end of a shortened run at its last event.
     written.truncate(scenario.story.notes.partition_point(|note| note.at <= scenario.until));
 
-    let repeats = repeats(player, &written, part.end);
+    let mut repeats = repeats(player, &written, part.end);
+    let folded = BTreeSet::from_iter(repeats.iter().flatten().copied());
+    repeats.extend(idle_heartbeats(player, &written, part.clone(), &folded));
 
     // Mermaid's own wrapping breaks its entities apart, and hyphenates Chinese.
     let gaps = player.cluster().nodes.len().saturating_sub(1).clamp(1, GAPS_MAX);
@@ -73,4 +76,41 @@ fn repeats(player: &dyn Player, notes: &[Note], end: u32) -> Vec<Vec<u32>> {
         sort_by_number(events, |event| (*event).into());
     }
     folds
+}
+
+/// The events that end heartbeats and their replies once more, in a group for each stretch in which
+/// nothing else happens. The timeline hides these rather than folding them.
+fn idle_heartbeats(
+    player: &dyn Player,
+    notes: &[Note],
+    part: Range<u32>,
+    folded: &BTreeSet<u32>,
+) -> Vec<Vec<u32>> {
+    use EventCategory::{Deliver, Lost, Synced, Timer};
+    use MessageClass::{Heartbeat, HeartbeatReply};
+    let is_heartbeat = |id: &u32| matches!(player.message_class(*id), Heartbeat | HeartbeatReply);
+
+    let (mut groups, mut group, mut seen) = (Vec::new(), Vec::new(), BTreeSet::new());
+    for index in part.filter(|index| !folded.contains(index)) {
+        let Some(event) = player.event(index, Lang::En) else { break };
+        let is_idle = matches!(event.kind, Deliver | Lost | Synced | Timer)
+            && event.notes.is_empty()
+            && event.message.iter().all(is_heartbeat)
+            && (event.kind == Timer || event.sent.iter().all(is_heartbeat));
+        if !is_idle || notes.iter().any(|note| note.moment.applied == index) {
+            groups.push(std::mem::take(&mut group));
+            seen.clear();
+        }
+
+        // The first of its kind on each link stays.
+        if is_idle
+            && let Some(message) = event.message.and_then(|id| player.message(id))
+            && !seen.insert((message.name.from, message.name.to, message.label, event.kind == Lost))
+        {
+            group.push(index);
+        }
+    }
+    groups.push(group);
+    groups.retain(|group| !group.is_empty());
+    groups
 }

@@ -196,6 +196,21 @@ fn mermaid_with_notes_folds_repeats() {
 }
 
 #[test]
+fn mermaid_with_notes_ends_in_one_round_of_heartbeats_and_a_note() {
+    for link in ["raft?until=1000", "raft?until=1000&f=400c4", "multipaxos?until=1000"] {
+        let diagram = printed(&["export", "mermaid", link, "--notes"], "");
+        let ending = Vec::from_iter(
+            diagram
+                .lines()
+                .rev()
+                .take_while(|it| !it.contains("Note over C") || it.contains(" repeats until ")),
+        );
+        assert!(ending.iter().any(|line| line.contains(" repeats until ")), "{diagram}");
+        assert!(ending.len() <= 12, "{diagram}");
+    }
+}
+
+#[test]
 fn the_authors_answer_and_the_simulated_result_are_told_apart() {
     let text = format!("{BLOCKED}crash C1\nsummary It blocks.");
     let both = ["Author’s answer: It blocks.", "Simulated result: The transaction is undecided"];
