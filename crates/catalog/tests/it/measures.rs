@@ -4,7 +4,7 @@ use splitbrain_catalog::{self as catalog, PROTOCOLS, own_scripts};
 use splitbrain_presentation::clients::history::{ClientEventKind, client_history};
 use splitbrain_presentation::events::lanes::Clients;
 use splitbrain_presentation::measures::Measure::{self, *};
-use splitbrain_presentation::measures::{Cutoff, Measurement, Row, Subject, measure};
+use splitbrain_presentation::measures::{Cutoff, Measurement, Row, Subject, Unit, measure};
 use splitbrain_presentation::player::{Moment, Player};
 use splitbrain_scenario::scenario::Scenario;
 use splitbrain_scenario_testkit::generate;
@@ -211,6 +211,18 @@ mod thorough {
             let mut sliced = Measurement::new(setup, &subject(&scenario).applicable());
             while sliced.advance(7) {}
             assert_eq!(sliced.finish(), whole, "{link}");
+
+            for (measure, value) in &whole.values {
+                if measure.unit() == Unit::Micros
+                    && value.is_some()
+                    && ![Baseline, Leaderless].contains(measure)
+                {
+                    let setup = catalog::setup_of(&scenario).expect("a valid scenario");
+                    let period = Measurement::new(setup, &[*measure]).finish_period(*measure);
+                    let span_us = period.and_then(|it| Some(it.to?.since(it.from)));
+                    assert_eq!(span_us, *value, "{link}: the period of {measure:?}");
+                }
+            }
         }
     }
 

@@ -82,7 +82,15 @@ impl Failover {
 
     /// Whether a leader has failed, and has not kept its term.
     pub(super) fn applies(&self) -> bool {
-        matches!(self.stage, Stage::Failed { back: None, .. } | Stage::Replaced { .. })
+        self.failed().is_some()
+    }
+
+    /// When the leader failed, unless it has kept its term.
+    pub(super) fn failed(&self) -> Option<Time> {
+        let (Stage::Failed { at, back: None, .. } | Stage::Replaced { at, .. }) = self.stage else {
+            return None;
+        };
+        Some(at)
     }
 
     /// When the leader failed, and when its successor was elected.

@@ -1,6 +1,7 @@
 //! Simulates a run and reduces it to a [`Row`].
 
 use splitbrain_sim::event::Event;
+use splitbrain_sim::fault::Fault;
 use splitbrain_sim::protocol::{Goal, NodeId, Property, PropertyKind};
 use splitbrain_sim::recording::run::Run;
 use splitbrain_sim::recording::unhashed::unhashed_run;
@@ -15,7 +16,7 @@ use crate::measures::row::{GUESSED_REQUESTS, NOT_APPLICABLE};
 use crate::measures::stale::stale_reads;
 use crate::measures::subject::{quorum_in, servers_in};
 use crate::measures::traffic::Traffic;
-use crate::measures::{Cutoff, Measure, PPM, Row, ratio};
+use crate::measures::{Cutoff, Measure, PPM, Period, Row, ratio};
 use crate::playback::properties::{evidence_of, first_stall};
 use crate::protocol_view::ProtocolView;
 use crate::script::allowance::STEPS_AT_ONCE;
@@ -264,6 +265,46 @@ impl<P: ProtocolView> Measurement<P> {
         }
     }
 
+    /// Simulates what remains, and returns the stretch of the run that a time was measured over.
+    /// Of the time without a leader, which is a sum, that is the longest part.
+    pub fn finish_period(mut self, measure: Measure) -> Option<Period> {
+        while self.advance(u32::MAX) {}
+        self.watchers.requests.finish();
+        if self.applies(measure) && !self.has_hit_limit() { self.period(measure) } else { None }
+    }
+
+    fn period(&self, measure: Measure) -> Option<Period> {
+        let Watchers { requests, leader, failover, .. } = &self.watchers;
+        let from = match measure {
+            Measure::Latency => return requests.latency(50),
+            Measure::LatencyP90 => return requests.latency(90),
+            Measure::LatencyP99 => return requests.latency(99),
+            Measure::LatencyMax => return requests.latency(100),
+            Measure::Service => return requests.service(),
+            Measure::Leaderless => {
+                let (from, span_us) = leader.longest_gap(self.run.setup().until)?;
+                return Some(Period::lasting(from, Some(span_us)));
+            }
+            Measure::Leader => Time::ZERO,
+            Measure::Recovery => self.last_fault?,
+            Measure::Reelection | Measure::Failover => failover.failed()?,
+            Measure::First | Measure::All => self.crash_noticed_after(self.value(measure)?)?,
+            _ => return None,
+        };
+        Some(Period::lasting(from, self.value(measure)))
+    }
+
+    /// The time of the crash that a finding follows after this span.
+    fn crash_noticed_after(&self, span_us: u64) -> Option<Time> {
+        let trace = self.run.trace();
+        let is_noticed = |crash: &Time| {
+            trace.observations.iter().any(|(event, _)| trace.time(*event) == *crash + span_us)
+        };
+        let faults = self.run.setup().faults.iter();
+        let crashes = faults.filter(|timed| matches!(timed.fault, Fault::Crash { .. }));
+        crashes.map(|timed| timed.at).find(is_noticed)
+    }
+
     /// Whether the finished run contains what the measure is about, such as a crash or a failover.
     fn applies(&self, measure: Measure) -> bool {
         let world = self.run.latest().world();
@@ -297,10 +338,11 @@ impl<P: ProtocolView> Measurement<P> {
             Measure::Leaderless => Some(until.since(leader.first?) - leader.available_us(until)),
             Measure::Elections => leader.first.map(|_| self.watchers.elections.changes),
             Measure::Recovery => self.recovery_us(),
-            Measure::Latency => requests.latency_us(50),
-            Measure::LatencyP90 => requests.latency_us(90),
-            Measure::LatencyP99 => requests.latency_us(99),
-            Measure::LatencyMax => requests.latency_us(100),
+            Measure::Latency
+            | Measure::LatencyP90
+            | Measure::LatencyP99
+            | Measure::LatencyMax
+            | Measure::Service => self.period(measure)?.span_us(),
             Measure::Answered => ratio(answered, requests.count() as u64, PPM),
             Measure::Stale => {
                 let lanes = requests.lanes().whole(protocol.client_view().clients());
@@ -319,7 +361,6 @@ impl<P: ProtocolView> Measurement<P> {
             Measure::Available => {
                 requests.available_ppm(u64::from(self.deadline_ms) * 1_000, until)
             }
-            Measure::Service => requests.service_us(),
             Measure::Queued => requests.queued_ppm(),
             Measure::Excess => {
                 let faulty = faulty_replicas(self.run.setup(), self.run.latest());

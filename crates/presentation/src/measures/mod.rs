@@ -8,6 +8,7 @@ mod elections;
 mod failover;
 mod measure;
 mod measurement;
+mod period;
 mod requests;
 mod row;
 mod stale;
@@ -16,6 +17,7 @@ mod traffic;
 
 pub use measure::{Measure, Unit};
 pub use measurement::{DEADLINE_MS_DEFAULT, Measurement, measure};
+pub use period::Period;
 pub use row::{Cutoff, Row};
 pub use subject::Subject;
 

@@ -6,13 +6,14 @@ use std::collections::{BTreeMap, VecDeque};
 use splitbrain_sim::event::{Event, EventKind};
 use splitbrain_sim::protocol::{Effect, NodeId, Protocol};
 use splitbrain_sim::scheduler::{Simulation, SimulationConfig};
+use splitbrain_sim::sort::sort_by_number;
 use splitbrain_sim::time::Time;
 use splitbrain_sim::world::World;
 
 use crate::events::lanes::requests::{KeyAccess, Outcome, Reaction, RequestStep, Requests};
 use crate::events::lanes::{Clients, Lanes};
 use crate::measures::subject::is_read;
-use crate::measures::{PPM, ratio};
+use crate::measures::{PPM, Period, ratio};
 use crate::playback::lane_log::LaneLog;
 use crate::protocol_view::ProtocolView;
 
@@ -223,25 +224,19 @@ impl<P: ProtocolView> RequestLog<P> {
         self.clients == Clients::Nodes && !self.scheduled.is_empty()
     }
 
-    /// The nearest-rank percentile of all requests' latencies. Unanswered requests rank last, so
-    /// the result is `None` if the rank falls on one.
-    pub(super) fn latency_us(&self, percent: usize) -> Option<u64> {
+    /// The request at the nearest-rank percentile of all latencies. Unanswered requests rank last.
+    pub(super) fn latency(&self, percent: usize) -> Option<Period> {
         let all = self.scheduled.iter().zip(&self.progress);
-        let latencies = all.filter_map(|((at, ..), progress)| Some(progress.answered?.since(*at)));
-        let mut latencies: Vec<u64> = latencies.collect();
-        latencies.sort_unstable();
-        latencies.get((self.count() * percent).div_ceil(100).checked_sub(1)?).copied()
+        let periods = all.map(|((at, ..), progress)| Period { from: *at, to: progress.answered });
+        ranked(periods.collect(), (self.count() * percent).div_ceil(100).checked_sub(1)?)
     }
 
     /// The median time that answered requests took once their node had begun them.
-    pub(super) fn service_us(&self) -> Option<u64> {
-        let times = self
-            .progress
-            .iter()
-            .filter_map(|progress| Some(progress.answered?.since(progress.begun?)));
-        let mut times: Vec<u64> = times.collect();
-        times.sort_unstable();
-        times.get(times.len().checked_sub(1)? / 2).copied()
+    pub(super) fn service(&self) -> Option<Period> {
+        let period = |it: &Progress| Some(Period { from: it.begun?, to: Some(it.answered?) });
+        let periods = Vec::from_iter(self.progress.iter().filter_map(period));
+        let middle = periods.len().checked_sub(1)? / 2;
+        ranked(periods, middle)
     }
 
     /// The share of the answered requests' latency that passed before their node began them.
@@ -294,6 +289,12 @@ impl<P: ProtocolView> RequestLog<P> {
         }
         recovered.values().copied().max()
     }
+}
+
+/// The period with this index in the order of length, in which those without an end come last.
+fn ranked(mut periods: Vec<Period>, index: usize) -> Option<Period> {
+    sort_by_number(&mut periods, |period| period.span_us().map_or(u128::MAX, u128::from));
+    periods.get(index).copied()
 }
 
 /// Whether a request can begin or end in this event.

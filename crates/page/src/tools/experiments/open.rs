@@ -13,8 +13,9 @@ use splitbrain_experiment::valid::ValidExperiment;
 use splitbrain_experiment::{one_run, tied};
 use splitbrain_experiment_runs::{
     ExperimentDecoding, Repetition, decode_experiment, experiment_of, read_experiment,
-    resolve_roles, validate_experiment,
+    resolve_roles, run_measurement, validate_experiment,
 };
+use splitbrain_presentation::measures::{Period, Unit};
 use splitbrain_scenario::link;
 use splitbrain_scenario::scenario::Scenario;
 use splitbrain_scenario::text::Diagnostic;
@@ -25,12 +26,17 @@ use splitbrain_sim::time::Time;
 use crate::features::edits::run_length;
 use crate::features::notices::problems;
 use crate::features::open::{fail, open_fresh, show_runs};
+use crate::features::playback;
 use crate::state::document::Document;
 use crate::state::experiments::Exit;
 use crate::state::model::{Model, Place};
 use crate::state::msg::{Cmd, Outcome, PageCmd};
 use crate::state::notices::Problem;
 use crate::tools::experiments::state::State;
+
+/// The page waits while a point's run is measured again, so it gives up on a very long one.
+const REMEASURED_SLICES_MAX: u32 = 200;
+const EVENTS_PER_SLICE: u32 = 1_000;
 
 /// The number of runs of a new experiment whose runs are slow.
 const SLOW_RUNS: u32 = 100;
@@ -231,7 +237,7 @@ pub fn leave(model: &mut Model, to: Exit) -> Vec<Cmd> {
     let story = if to == Exit::Run && state.origin.is_none() { state.story() } else { None };
     let story_run = story.and_then(|story| catalog::built_in(story.texts.story));
     let origin = state.origin.take();
-    let known = story_run.or(origin.as_ref().map(|(document, _)| document.scenario.clone()));
+    let known = story_run.or(origin.as_ref().and_then(|(document, _)| document.scenario.clone()));
     let experiment = state.experiment();
     let own = || experiment.named(experiment.scenario.clone(), &catalog::protocols());
     let scenario = match known.map_or_else(own, Ok) {
@@ -253,7 +259,7 @@ pub fn leave(model: &mut Model, to: Exit) -> Vec<Cmd> {
     cmds
 }
 
-/// Opens the run behind a point of a plot.
+/// Opens the run behind a point of a plot, at the moment at which its time was taken.
 pub fn point(model: &mut Model, mark: Mark) -> Vec<Cmd> {
     let Some(state) = State::of_mut(model) else { return Vec::new() };
     let experiment = state.experiment();
@@ -262,12 +268,30 @@ pub fn point(model: &mut Model, mark: Mark) -> Vec<Cmd> {
         Ok(scenario) => scenario,
         Err(error) => return refuse(model, &error.message()),
     };
+    let period = measured_period(&experiment, mark);
+
     // The tuner's fresh seeds are in no plot.
     state.selected = state.plot.find(mark).map(|_| mark).or(state.selected);
     state.point = Some(scenario.clone());
+    state.period = period;
     state.left_for = None;
     model.show_run(false);
-    open_run(model, scenario)
+    let cmds = open_run(model, scenario);
+    if let Some(Period { from, to }) = period {
+        playback::update::seek(model, to.unwrap_or(from));
+    }
+    cmds
+}
+
+/// Measures a run again, because its row has the length of a period but not its place.
+fn measured_period(experiment: &ValidExperiment, mark: Mark) -> Option<Period> {
+    let measure = experiment.measure;
+    if measure.unit() != Unit::Micros {
+        return None;
+    }
+    let mut run = run_measurement(experiment, mark.setting, mark.seed, &[measure]).ok()?;
+    let is_done = (0..REMEASURED_SLICES_MAX).any(|_| !run.advance(EVENTS_PER_SLICE));
+    if is_done { run.finish_period(measure) } else { None }
 }
 
 fn open_run(model: &mut Model, scenario: ValidScenario) -> Vec<Cmd> {

@@ -11,6 +11,7 @@ use splitbrain_experiment::plot::{Mark, PlotData, PlotKind};
 use splitbrain_experiment::statistics::Statistic;
 use splitbrain_experiment::summary::Summary;
 use splitbrain_experiment::valid::ValidExperiment;
+use splitbrain_presentation::measures::Period;
 use splitbrain_scenario::validate::ValidScenario;
 
 use crate::state::document::Document;
@@ -77,6 +78,8 @@ pub(super) struct State {
     pub left_for: Option<ValidScenario>,
     /// The run that was last opened from a plot.
     pub point: Option<ValidScenario>,
+    /// The stretch of that run over which its time was measured.
+    pub period: Option<Period>,
 }
 
 impl State {
@@ -101,6 +104,7 @@ impl State {
             written: None,
             left_for: None,
             point: None,
+            period: None,
         }
     }
 

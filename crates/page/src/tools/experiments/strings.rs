@@ -184,3 +184,11 @@ pub fn remove_all(count: usize, hidden: usize, lang: Lang) -> String {
         _ => text!(lang, "Remove these and {hidden} more", "删除这些及其余 {hidden} 个"),
     }
 }
+
+pub fn measured_from(ms: u64, lang: Lang) -> String {
+    text!(lang, "From {ms} ms", "自 {ms} ms")
+}
+
+pub fn measured_to(ms: u64, lang: Lang) -> String {
+    text!(lang, "To {ms} ms", "至 {ms} ms")
+}

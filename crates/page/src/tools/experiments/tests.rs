@@ -84,6 +84,17 @@ fn a_point_opens_its_run_and_back_needs_no_run() {
 }
 
 #[test]
+fn a_point_opens_at_the_moment_at_which_it_was_measured() {
+    let mut model = opened(ELECTIONS, Options::default());
+    finish(&mut model);
+    let mark = Mark { setting: 1, seed: 4 };
+    let measured_us = state(&model).plot.find(mark).map(|(_, run)| run.value as u64);
+    send(&mut model, ExperimentMsg::RunOpened { mark });
+    let shown = model.playback.seek_target.unwrap_or(model.run().unwrap().playhead.time);
+    assert_eq!((Some(shown.us()), model.playback.playing), (measured_us, false));
+}
+
+#[test]
 fn cancel_and_more_runs_keep_the_rows_so_far() {
     let mut model = opened(ELECTIONS, Options::default());
     work(&mut model, 5);

@@ -1,11 +1,15 @@
 //! The bar above a run that was opened from a plot.
 
+use splitbrain_base::lang::Lang;
 use splitbrain_draw::memo::memo_with_hooks;
+use splitbrain_presentation::measures::Period;
+use splitbrain_sim::time::Time;
 use yew::functional::Hook;
 use yew::prelude::*;
 
 use crate::state::experiments::ExperimentMsg;
 use crate::state::model::Model;
+use crate::state::playback::PlaybackMsg;
 use crate::tools::experiments::state::State;
 use crate::tools::experiments::strings as words;
 use crate::ui::context::UiContext;
@@ -17,6 +21,7 @@ const ID: &str = "way-back";
 struct BarProps {
     ui: UiContext,
     text: String,
+    period: Option<Period>,
 }
 
 pub fn way_back(ui: &UiContext, model: &Model) -> Html {
@@ -27,7 +32,8 @@ pub fn way_back(ui: &UiContext, model: &Model) -> Html {
     let seed = state.point.as_ref().map(|point| point.seed);
     let mark = state.selected.filter(|mark| is_measured && Some(mark.seed) == seed);
     let text = mark.and_then(|mark| state.plot.describe(mark, ui.lang)).unwrap_or_default();
-    let props = BarProps { ui: ui.clone(), text };
+    let period = if is_measured { state.period } else { None };
+    let props = BarProps { ui: ui.clone(), text, period };
     memo_with_hooks(ID.into(), |props, ctx| use_bar(props).run(ctx), props)
 }
 
@@ -44,7 +50,21 @@ fn use_bar(props: &BarProps) -> Html {
                 { picture(Icon::Back) }{ ui.t(words::BACK) }
             </button>
             <span>{ &props.text }</span>
+            if let Some(Period { from, to }) = props.period {
+                { moment(ui, from, words::measured_from) }
+                { to.map(|to| moment(ui, to, words::measured_to)) }
+            }
         </nav>
+    }
+}
+
+/// A button that moves the playhead to one end of the measured period.
+fn moment(ui: &UiContext, time: Time, label: fn(u64, Lang) -> String) -> Html {
+    let onclick = ui.on_click(PlaybackMsg::SoughtTo { time });
+    html! {
+        <button type="button" class="small moment" {onclick}>
+            { label(time.us() / 1_000, ui.lang) }
+        </button>
     }
 }
 
