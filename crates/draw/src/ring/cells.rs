@@ -4,6 +4,7 @@ use std::rc::Rc;
 
 use splitbrain_base::lang::{Lang, LocalizedText};
 use splitbrain_base::{localized, text};
+use splitbrain_layout::drag_preview::Plan;
 use splitbrain_layout::label_placer::Anchor;
 use splitbrain_layout::{Point, Rect, Size};
 use splitbrain_presentation::cluster::description::Description;
@@ -22,6 +23,7 @@ use crate::ring::buckets::{Bucket, Buckets};
 use crate::ring::discs::are_few;
 use crate::ring::marks::{BOLD, Font, PLAIN, Text};
 use crate::ring::source::Source;
+use crate::ring::view;
 use crate::ring_labels::{grouped, slot};
 use crate::ring_shares::shares;
 use crate::svg::{owner_class, polyline};
@@ -75,6 +77,13 @@ impl Row {
     }
 }
 
+#[derive(Clone, Copy, PartialEq)]
+enum Preview {
+    Counted,
+    /// From a sample of the keys.
+    Estimated,
+}
+
 #[derive(PartialEq)]
 pub struct ShareCells {
     lang: Lang,
@@ -83,6 +92,8 @@ pub struct ShareCells {
     bars: Bars,
     /// The id of the change that the bars show.
     change_id: Option<u64>,
+    /// Set while they show the move of a point that is being dragged instead.
+    preview: Option<Preview>,
     has_faults: bool,
     buckets: Option<Buckets>,
 }
@@ -110,10 +121,23 @@ impl ShareCells {
             lang: source.lang,
             bars: view.bars,
             change_id: if has_change { view.change_id } else { None },
+            preview: None,
             has_faults: source.tells_views,
             buckets: (!view.has_points).then(|| Buckets::new(source)),
             rows,
         }
+    }
+
+    /// The rows as they would be after the move of a point.
+    pub fn planned(source: &Source, plan: &Plan) -> ShareCells {
+        let outcome = plan.outcome(&source.view);
+        let is_sample = outcome.keys < source.view.key_count();
+        let mut view = view::preview(&source.view, outcome.picture);
+        // The rows keep their order.
+        view.has_racks = source.view.has_racks;
+
+        let preview = Some(if is_sample { Preview::Estimated } else { Preview::Counted });
+        ShareCells { preview, ..ShareCells::new(&Source { view: Rc::new(view), ..source.clone() }) }
     }
 
     fn headings(&self) -> Vec<String> {
@@ -122,6 +146,19 @@ impl ShareCells {
             return vec![
                 text!(lang, "Requests served", "处理的请求"),
                 text!(lang, "Requests", "请求"),
+            ];
+        }
+
+        if let Some(preview) = self.preview {
+            let about = if preview == Preview::Estimated { " ≈" } else { "" };
+            return vec![
+                text!(
+                    lang,
+                    "Keys owned, now →{about} if moved",
+                    "负责的键（现在 →{about} 移动后）"
+                ),
+                text!(lang, "Now →{about} if moved", "现在 →{about} 移动后"),
+                text!(lang, "Keys{about}", "键{about}"),
             ];
         }
 
@@ -209,7 +246,8 @@ impl ShareCells {
         let former = Text::new(former, at, Anchor::Start, PLAIN).with_class("former-count");
         at.x = former.rect().right;
 
-        let kept = if self.change_id.is_some() { "portion kept" } else { "portion" };
+        let has_change = self.change_id.is_some() || self.preview.is_some();
+        let kept = if has_change { "portion kept" } else { "portion" };
         html! {
             <g class={classes!("row", owner_class(row.node))}>
                 { part(kept, 0, row.kept) }

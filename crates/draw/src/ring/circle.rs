@@ -11,7 +11,7 @@ use crate::cluster::Pressed;
 use crate::cluster::shapes::path;
 use crate::ring::arcs::Arcs;
 use crate::ring::dial::Dial;
-use crate::ring::discs::{self, Disc, NodeState};
+use crate::ring::discs::{self, Disc};
 use crate::ring::dots::{self, Dot, NAMED_MAX};
 use crate::ring::lookup::Lookup;
 use crate::ring::marks::{Font, Motion, PLAIN, Paths, Text, texts};
@@ -202,7 +202,7 @@ impl Circle {
         let mut discs = Vec::new();
         for disc in &self.discs {
             let node = disc.point.owner;
-            let state = source.states.get(node.index()).copied().unwrap_or(NodeState::Member);
+            let state = source.state(node);
             discs.push(disc.draw(name(&source.cluster, node), state, on_node));
         }
 

@@ -43,6 +43,18 @@ pub enum NodeState {
     Crashed,
 }
 
+impl NodeState {
+    /// The CSS class of a disc.
+    pub(super) fn class(self) -> Option<&'static str> {
+        match self {
+            NodeState::Member => None,
+            NodeState::Joining => Some("joining"),
+            NodeState::Paused => Some("paused"),
+            NodeState::Crashed => Some("down"),
+        }
+    }
+}
+
 /// The state of each node, by index.
 pub fn node_states(player: &dyn Player, at: Moment) -> Vec<NodeState> {
     let mut states = Vec::new();
@@ -186,11 +198,8 @@ impl Disc {
     ) -> Html {
         let node = self.point.owner;
         let look = match state {
-            NodeState::Crashed => "down",
-            NodeState::Paused => "paused",
-            _ if self.index.is_none() => "removed",
-            NodeState::Joining => "joining",
-            NodeState::Member => "",
+            NodeState::Member | NodeState::Joining if self.index.is_none() => Some("removed"),
+            _ => state.class(),
         };
 
         let onclick = on_node.reform(move |event: MouseEvent| {

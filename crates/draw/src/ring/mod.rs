@@ -60,6 +60,8 @@ pub struct RingProps {
     pub on_ground: Callback<()>,
     /// Called when a point was moved; `None` where the run can't be edited.
     pub on_move: Option<Callback<Plan>>,
+    /// Called with each move that is previewed, and with `None` after the last.
+    pub on_plan: Callback<Option<Plan>>,
 }
 
 /// The picture in its frame.
@@ -100,6 +102,11 @@ fn use_ring(all: &(RingProps, Frame, Motion)) -> Html {
         None => (Rc::new(Scene::new(source.clone(), frame, None)), None),
     });
     let (scene, planned) = &*made;
+    use_effect_with((plan, props.on_plan.clone()), |(plan, on_plan)| {
+        let on_end = plan.map(|_| on_plan.clone());
+        on_end.iter().for_each(|on_plan| on_plan.emit(*plan));
+        move || on_end.iter().for_each(|on_plan| on_plan.emit(None))
+    });
 
     let ring = if source.form() == Form::Ring { scene.circles.first() } else { None };
     let shown = if plan.is_some() { Hit::Nothing } else { *hover };

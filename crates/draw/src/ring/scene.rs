@@ -271,7 +271,7 @@ impl Scene {
                 <g>{ for [html! { <g {key}>{ for circles }</g> }] }</g>
                 { (!self.rule.is_empty()).then(|| path("rule", self.rule.clone())) }
                 { (!self.cracks.is_empty()).then(|| path("split", self.cracks.clone())) }
-                { self.strip.as_ref().map(|strip| strip.draw(&source.cluster)) }
+                { self.strip.as_ref().map(|strip| strip.draw(source)) }
                 <g>{ texts(&self.texts) }</g>
             </>
         }

@@ -74,6 +74,10 @@ impl Source {
         Form::of(self.view.has_points, !self.sides.is_empty())
     }
 
+    pub(super) fn state(&self, node: NodeId) -> NodeState {
+        self.states.get(node.index()).copied().unwrap_or(NodeState::Member)
+    }
+
     pub(super) fn wording(&self) -> Wording<'_> {
         Wording { cluster: &self.cluster, lang: self.lang }
     }

@@ -12,9 +12,10 @@ use splitbrain_sim::protocol::NodeId;
 use yew::prelude::*;
 
 use crate::cluster::shapes::path;
-use crate::ring::discs::{NodeState, face, least_radius};
+use crate::ring::discs::{face, least_radius};
 use crate::ring::lookup::{Lookup, Role};
 use crate::ring::marks::{BOLD, Font, PLAIN, Text, texts};
+use crate::ring::source::Source;
 use crate::ring_labels::name;
 use crate::svg::{circle, head, line, owner_class};
 
@@ -121,7 +122,7 @@ impl Strip {
         self.texts.push(Text { class, ..number });
     }
 
-    pub fn draw(&self, cluster: &ClusterInfo) -> Html {
+    pub fn draw(&self, source: &Source) -> Html {
         let mut from = Point::new(self.line.left, self.line.top);
         let (mut bands, mut discs) = (Vec::new(), Vec::new());
         for (at, node, role) in self.stops.iter().copied() {
@@ -132,10 +133,10 @@ impl Strip {
 
             let skipped =
                 matches!(role, Some(Role::SameNode | Role::SameRack)).then_some("skipped");
-            let face = face(at, RADIUS, name(cluster, node), NodeState::Member);
-            discs.push(
-                html! { <g class={classes!("stop", skipped, owner_class(node))}>{ face }</g> },
-            );
+            let state = source.state(node);
+            let face = face(at, RADIUS, name(&source.cluster, node), state);
+            let class = classes!("stop", skipped, state.class(), owner_class(node));
+            discs.push(html! { <g {class}>{ face }</g> });
             from = at;
         }
 

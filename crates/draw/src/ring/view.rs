@@ -19,14 +19,41 @@ pub(crate) fn without_change(picture: &RingPicture) -> RingPicture {
 
 /// The picture that a dragged point would bring about, given the one with that point moved.
 pub fn preview(present: &RingPicture, planned: RingPicture) -> RingPicture {
-    let mut planned = without_moves(planned);
+    let mut planned = without_moves(RingPicture { change: None, ..planned });
     planned.moved = moved_arcs(&present.points, &planned.points);
     for key in &mut planned.dots {
         let owner = owner_at(&planned.points, key.position);
         key.moved = owner != key.owner;
         key.owner = owner;
     }
+
+    planned.flows = flows(present, &planned.points);
+    let nodes = present.members.last().map_or(0, |member| member.node.index() + 1);
+    planned.former_keys = vec![0; nodes];
+    for member in &mut planned.members {
+        planned.former_keys[member.node.index()] = member.keys;
+        for (from, to, keys) in &planned.flows {
+            member.keys += if *to == member.node { *keys } else { 0 };
+            member.keys -= if *from == member.node { *keys } else { 0 };
+        }
+    }
     planned
+}
+
+/// How many keys each node would hand to each other one, if the ring had these points. Where the
+/// picture lists only a sample, a node hands over that share of its keys.
+fn flows(present: &RingPicture, points: &[RingPoint]) -> Vec<(NodeId, NodeId, u64)> {
+    let mut flows = Vec::new();
+    for member in &present.members {
+        let own = present.keys.iter().filter(|key| key.owner == member.node);
+        let mut owners = Vec::from_iter(own.map(|key| owner_at(points, key.position)));
+        sort_by_number(&mut owners, |owner| owner.0.into());
+        for keys in owners.chunk_by(PartialEq::eq).filter(|keys| keys[0] != member.node) {
+            let count = member.keys * keys.len() as u64 / owners.len() as u64;
+            flows.push((member.node, keys[0], count));
+        }
+    }
+    flows
 }
 
 /// Leaves out what the latest change has moved, and the grouping by racks.

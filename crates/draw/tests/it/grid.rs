@@ -46,6 +46,7 @@ fn figure(player: &dyn Player, of: FigureKind, ms: u64, grid: GridChoice, lang: 
     let (theme, title, payload) = (THEMES[usize::from(lang == Lang::Zh)], "", "");
     let figure = Figure {
         axis: None,
+        lookup: None,
         notes: &[],
         scenes: &[],
         read_timeline: None,

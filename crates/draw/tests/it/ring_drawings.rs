@@ -12,6 +12,7 @@ use splitbrain_draw::ring::marks::Motion;
 use splitbrain_draw::ring::source::Source;
 use splitbrain_draw::ring::{RingProps, ring};
 use splitbrain_layout::Size;
+use splitbrain_layout::drag_preview::Plan;
 use splitbrain_presentation::player::{Moment, Player};
 use splitbrain_scenario_testkit::runs::{finished, open};
 use splitbrain_sim::protocol::NodeId;
@@ -53,6 +54,7 @@ fn live(source: Source, size: Size, motion: Motion) -> String {
         on_key: Callback::noop(),
         on_ground: Callback::noop(),
         on_move: Some(Callback::noop()),
+        on_plan: Callback::noop(),
     };
     render(ring(props, frame, motion))
 }
@@ -99,6 +101,29 @@ fn moved_keys_and_their_bar_are_hollow_until_the_transfer_arrives() {
         (live(source, LAPTOP, Motion::Still).contains("key awaited"), awaited)
     };
     assert_eq!([hollow(5), hollow(20), hollow(100)], [(false, 0), (true, 1), (false, 0)]);
+}
+
+#[test]
+fn the_lookup_crosses_out_an_owner_that_has_crashed() {
+    let link = "ring?keys=8&until=300&q=none&f=100c1";
+    let crossed =
+        |ms| live(source(link, ms, "key1", Lang::En), LAPTOP, Motion::Still).contains("stop down");
+    assert_eq!([crossed(50), crossed(200)], [false, true]);
+}
+
+#[test]
+fn the_bars_of_a_dragged_point_are_those_after_its_move() {
+    let start = "ring?v=2&r=1&keys=100&until=900&q=10-4-join";
+    let present = source(start, 400, "key1", Lang::En);
+    let counts = |cells: &ShareCells| Vec::from_iter(cells.rows.iter().map(|row| row.count()));
+    for place in ["1", "6", "c"] {
+        let to = u32::from_str_radix(place, 16).unwrap() << 28;
+        let planned = ShareCells::planned(&present, &Plan { owner: NodeId(0), number: 0, to });
+        let moved = source(&format!("{start}.500-0-m1x{place}"), 510, "key1", Lang::En);
+        let moved = ShareCells::new(&moved);
+        assert_eq!(counts(&planned), counts(&moved), "{place}");
+        assert_ne!(counts(&planned), counts(&ShareCells::new(&present)), "{place}");
+    }
 }
 
 #[test]

@@ -19,7 +19,7 @@ use crate::state::model::{Dialog, Model, Place};
 use crate::state::msg::{Cmd, Msg, Outcome};
 use crate::state::options::Layer;
 use crate::state::playback::PlaybackMsg;
-use crate::state::ring::RingMsg;
+use crate::state::ring::{RingMsg, Slider};
 use crate::state::selection::{SelectionMsg, Tool};
 use crate::state::sharing::ExportMsg;
 use crate::state::story::StoryMsg;
@@ -47,7 +47,13 @@ pub fn update(model: &mut Model, msg: Msg) -> Vec<Cmd> {
     playback.is_held = !playback.playing && (playback.is_held || msg.steers_playback());
 
     // Keep the panel open after a ring request, because a weight's slider is still in use.
-    if model.generation != generation && !matches!(msg, Msg::Ring(RingMsg::RequestMade { .. })) {
+    let keeps_panel = matches!(
+        msg,
+        Msg::Ring(
+            RingMsg::RequestMade { .. } | RingMsg::SliderMoved { slider: Slider::Weight(_), .. }
+        )
+    );
+    if model.generation != generation && !keeps_panel {
         panels::update::after_edit(model);
     }
     if let Some(viewing) = VIEWING.get() {
@@ -81,6 +87,9 @@ fn route(model: &mut Model, msg: &Msg) -> Outcome {
         (Msg::Export(ExportMsg::SaveAsked), Some(test)) => (test.save)(model),
         (Msg::DialogOpened { dialog: Dialog::Request { .. } }, Some(_)) => refuse_edit(model),
 
+        (Msg::Edit(msg @ (EditMsg::Undone | EditMsg::Redone)), _) if model.is_diagram() => {
+            (editing()?.edits)(model, msg)?
+        }
         (Msg::Edit(_) | Msg::Explorer(_), _) if model.is_imported() => refuse_edit(model),
         (Msg::Writing(_), _) if !model.editable() => refuse_edit(model),
         (Msg::Editor(msg), _) if msg.is_edit() && !model.editable() => refuse_edit(model),
@@ -108,7 +117,7 @@ fn route(model: &mut Model, msg: &Msg) -> Outcome {
         }
         (Msg::Demo(DemoMsg::Opened), _) => (editing()?.open_demo)(model),
         (Msg::Draft(msg), _) => (editing()?.drafts)(model, msg)?,
-        (Msg::Edit(msg), _) => (editing()?.edits)(model, msg),
+        (Msg::Edit(msg), _) => (editing()?.edits)(model, msg)?,
         (Msg::Editor(msg), _) => (editing()?.editor)(model, msg),
         (Msg::Experiment(msg), _) => experiment(model, msg)?,
         (Msg::Explorer(msg), _) => (editing()?.explorer)(model, msg),

@@ -5,6 +5,7 @@ use std::rc::Rc;
 
 use splitbrain_presentation::player::{FaultOutcome, Moment};
 use splitbrain_presentation::refusal::RuleSwitch;
+use splitbrain_scenario::scenario::Scenario;
 use splitbrain_sim::fault::TimedFault;
 use splitbrain_sim::protocol::NodeId;
 use splitbrain_sim::time::Time;
@@ -12,6 +13,7 @@ use splitbrain_sim::time::Time;
 use crate::state::document::Document;
 use crate::state::drafts::Item;
 use crate::state::playback::RunLength;
+use crate::state::ring::Slider;
 
 /// The most steps of Undo. The manual gives this number.
 pub(crate) const UNDO_MAX: usize = 200;
@@ -28,9 +30,16 @@ pub struct EditHistory {
     /// The kind of message that each fault was meant for. A fault names its message by number, so
     /// an edit at an earlier time can give it another one.
     pub aimed_at: Vec<(TimedFault, &'static str)>,
+    /// The slider that has made the latest step of Undo, until it is released.
+    pub slider: Option<Slider>,
 }
 
 impl EditHistory {
+    /// The scenario to which Undo leads in the end.
+    pub(crate) fn first_scenario(&self) -> Option<&Scenario> {
+        self.undo.first()?.document.scenario.as_deref()
+    }
+
     pub(crate) fn kind_aimed_at(&self, outcome: &FaultOutcome) -> Option<&'static str> {
         let is_same = |timed: &TimedFault| (timed.at, &timed.fault) == (outcome.at, &outcome.fault);
         self.aimed_at.iter().find(|(timed, _)| is_same(timed)).map(|(_, kind)| *kind)

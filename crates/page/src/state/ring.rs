@@ -1,5 +1,6 @@
 //! Options and messages of the hash ring, and the encoding of requests to its members.
 
+use splitbrain_layout::drag_preview::Plan;
 use splitbrain_sim::protocol::NodeId;
 use splitbrain_sim::request_text::{RequestText, WORD_LEN_MAX};
 
@@ -12,6 +13,15 @@ pub struct RingOptions {
     pub viewer: Option<NodeId>,
     /// The selected key, whose lookup path and replicas are shown.
     pub key: Option<String>,
+    /// The move of a point that is being dragged.
+    pub plan: Option<Plan>,
+}
+
+/// A slider that edits the scenario.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Slider {
+    VirtualNodes,
+    Weight(NodeId),
 }
 
 /// Requests to a member of the ring.
@@ -23,6 +33,8 @@ pub enum RingAct {
 }
 
 pub const WEIGHT_MAX: u32 = 16;
+/// The parameter for the number of virtual nodes.
+pub(crate) const VIRTUAL_NODES_KEY: &str = "v";
 /// The longest key name. A request needs one more character, which names the operation.
 pub(crate) const KEY_LEN_MAX: usize = WORD_LEN_MAX - 1;
 
@@ -71,6 +83,15 @@ pub enum RingMsg {
     ViewerPicked {
         viewer: Option<NodeId>,
     },
+    MovePlanned {
+        plan: Option<Plan>,
+    },
+    SliderMoved {
+        slider: Slider,
+        value: u32,
+    },
+    /// A drag of a slider, or a run of key presses on it, is over.
+    SliderReleased,
     KeyPicked {
         name: Option<String>,
     },

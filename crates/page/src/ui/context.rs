@@ -90,6 +90,7 @@ pub struct DrawingCallbacks {
     pub on_fold: Callback<Moment>,
     pub on_key: Callback<String>,
     pub on_move: Callback<Plan>,
+    pub on_plan: Callback<Option<Plan>>,
     pub window: Callback<WindowRequest, Rc<Content>>,
     pub hue: Callback<u32, Hue>,
 }
@@ -203,6 +204,7 @@ pub struct EditingViews {
     pub script_examples: DrawSide,
     /// The notice that an earlier run is kept.
     pub kept_notice: DrawSide,
+    pub unsaved_warning: DrawSide,
     /// The menu under the protocol's name.
     pub protocol_menu: DrawSide,
     /// The button at an ending that compares the run with another protocol's.

@@ -14,7 +14,7 @@ use yew::prelude::*;
 
 use crate::features::ring::strings as words;
 use crate::state::msg::Msg;
-use crate::state::ring::{RingMsg, WEIGHT_MAX, weight_word};
+use crate::state::ring::{RingMsg, Slider, WEIGHT_MAX};
 use crate::state::selection::{SelectionMsg, Tool};
 use crate::ui::context::UiContext;
 
@@ -163,14 +163,17 @@ fn weight(load: &Load, member: &MemberLook) -> Html {
 fn slider((ui, node, name, weight): &(UiContext, NodeId, String, u32)) -> Html {
     let node = *node;
     let on_change = ui.on_value(move |entered| {
-        let word = weight_word(entered.parse().ok()?)?;
-        Some(Msg::Ring(RingMsg::RequestMade { node, word }))
+        let value = entered.parse().ok()?;
+        Some(Msg::Ring(RingMsg::SliderMoved { slider: Slider::Weight(node), value }))
     });
+    let release = ui.send.reform(|()| Msg::Ring(RingMsg::SliderReleased));
     html! {
         <>
             <input
                 type="range" min="1" max={WEIGHT_MAX.to_string()} value={weight.to_string()}
                 aria-label={words::weight_of(name, ui.lang)} onchange={on_change}
+                onpointerdown={release.reform(|_| ())} onclick={release.reform(|_| ())}
+                onblur={release.reform(|_| ())}
             />
             <span class="mono number">{ format!("w {weight}") }</span>
         </>

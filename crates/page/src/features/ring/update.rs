@@ -9,14 +9,14 @@ use splitbrain_scenario::scenario::{Scenario, TimedRequest};
 use splitbrain_sim::protocol::NodeId;
 use splitbrain_sim::request_text::RequestText;
 
-use crate::features::edits::update::{edit_and_grow, resuming};
+use crate::features::edits::update::{edit_and_grow, resuming, switch_rule};
 use crate::features::faults::numbering::keeping_twins;
 use crate::features::faults::timing::edit_time;
 use crate::features::faults::update::ask;
 use crate::features::playback;
 use crate::state::model::Model;
 use crate::state::msg::Cmd;
-use crate::state::ring::{RingAct, RingMsg, changes_ring};
+use crate::state::ring::{RingAct, RingMsg, Slider, VIRTUAL_NODES_KEY, changes_ring, weight_word};
 use crate::state::selection::Selection;
 
 /// The number of events after the playhead that are searched for a request's effect.
@@ -33,11 +33,37 @@ pub fn update(model: &mut Model, msg: RingMsg) -> Vec<Cmd> {
             model.selection.current = Selection::Nothing;
             model.selection.menu = None;
         }
+        RingMsg::MovePlanned { plan } => model.ring.plan = plan,
+        RingMsg::SliderReleased => model.edits.slider = None,
         _ if !model.editable() => {}
+        RingMsg::SliderMoved { slider, value } => return slide(model, slider, value),
         RingMsg::NodeAdded => return resuming(model, add_node),
         RingMsg::RequestMade { node, word } => return request(model, node, word),
     }
     Vec::new()
+}
+
+/// Applies a notch of a slider. All notches until it is released are one step of Undo.
+fn slide(model: &mut Model, slider: Slider, value: u32) -> Vec<Cmd> {
+    let goes_on = model.edits.slider == Some(slider);
+    model.edits.slider = None;
+    let (generation, left) = (model.generation, model.drafts.left.len());
+
+    let cmds = match slider {
+        Slider::VirtualNodes => switch_rule(model, VIRTUAL_NODES_KEY, &value.to_string()),
+        Slider::Weight(node) => {
+            weight_word(value).map_or_default(|word| request(model, node, word))
+        }
+    };
+
+    // The run of the previous notch is neither a step nor a draft.
+    let is_edited = model.generation != generation;
+    if goes_on && is_edited {
+        model.edits.undo.pop();
+        model.drafts.left.truncate(left);
+    }
+    model.edits.slider = (goes_on || is_edited).then_some(slider);
+    cmds
 }
 
 /// A request to a member at the playhead.

@@ -56,6 +56,7 @@ pub fn drawing(context: &RenderContext, nodes: Html) -> Html {
             on_key: callbacks.on_key.clone(),
             on_ground: callbacks.on_ground.clone(),
             on_move: ui.editable.then(|| callbacks.on_move.clone()),
+            on_plan: callbacks.on_plan.clone(),
         },
         contents,
         nodes,
@@ -166,6 +167,11 @@ pub fn algorithms(ui: &UiContext, derived: &DerivedState) -> Html {
 /// The handler for a click on a key.
 pub fn on_key(send: &Callback<Msg>) -> Callback<String> {
     send.reform(|name| Msg::Ring(RingMsg::KeyPicked { name: Some(name) }))
+}
+
+/// The handler for a point that is being dragged.
+pub fn on_plan(send: &Callback<Msg>) -> Callback<Option<Plan>> {
+    send.reform(|plan| Msg::Ring(RingMsg::MovePlanned { plan }))
 }
 
 /// The handler for a point that was dragged.

@@ -203,6 +203,7 @@ pub(super) fn callbacks(store: &StoreHandle, side: usize) -> DrawingCallbacks {
         on_cut_link: send.reform(|(a, b)| Msg::Fault(FaultMsg::LinkCut { a, b })),
         on_key: ring::views::on_key(&send),
         on_move: ring::views::on_move(&send),
+        on_plan: ring::views::on_plan(&send),
         on_ground: send.reform(|()| Msg::Selection(SelectionMsg::Deselected)),
         on_event: send.reform(|event| Msg::Selection(SelectionMsg::EventClicked { event })),
         on_arrow: send

@@ -16,7 +16,7 @@ use crate::state::explorer::{Draft, ExplorerMsg, ROUNDS};
 use crate::state::faults::FaultMsg;
 use crate::state::model::{Dialog, Model};
 use crate::state::msg::{Cmd, Msg};
-use crate::state::ring::RingMsg;
+use crate::state::ring::{RingMsg, Slider};
 
 fn word(text: &str) -> RequestText {
     RequestText::new(text).expect("a word")
@@ -91,6 +91,37 @@ fn a_point_that_is_moved_at_the_start_stays_where_it_was_put() {
     let mut model = opened("ring.vnodes1");
     update(&mut model, Msg::Ring(RingMsg::RequestMade { node: NodeId(0), word: word("m1x8000") }));
     assert!(ring(&model).1.contains(&0x8000_0000), "{:?}", run(&model).playhead);
+}
+
+#[test]
+fn one_use_of_a_slider_is_one_step_of_undo() {
+    for slider in [Slider::VirtualNodes, Slider::Weight(NodeId(1))] {
+        let mut model = opened("ring.first");
+        let slide = |model: &mut Model, values: &[u32]| {
+            for &value in values {
+                update(model, Msg::Ring(RingMsg::SliderMoved { slider, value }));
+            }
+            (model.edits.undo.len(), run(model).scenario.clone())
+        };
+        let (_, first) = slide(&mut model, &[]);
+        let (steps, dragged) = slide(&mut model, &[2, 3, 4]);
+        assert!(steps == 1 && dragged != first, "{slider:?}");
+
+        update(&mut model, Msg::Ring(RingMsg::SliderReleased));
+        assert_eq!(slide(&mut model, &[6, 8]).0, 2);
+        // Another edit ends it too, and so does Undo.
+        update(&mut model, Msg::Edit(EditMsg::SeedChanged { seed: 9 }));
+        assert_eq!(slide(&mut model, &[12]).0, 4);
+        update(&mut model, Msg::Edit(EditMsg::Undone));
+        assert_eq!(slide(&mut model, &[16]).0, 4);
+
+        for _ in 0..3 {
+            update(&mut model, Msg::Edit(EditMsg::Undone));
+        }
+        assert_eq!(slide(&mut model, &[]), (1, dragged));
+        update(&mut model, Msg::Edit(EditMsg::Undone));
+        assert_eq!(slide(&mut model, &[]), (0, first));
+    }
 }
 
 #[test]

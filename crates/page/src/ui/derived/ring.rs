@@ -10,6 +10,7 @@ use splitbrain_draw::ring::sides::side_rings;
 use splitbrain_draw::ring::source::Source;
 use splitbrain_draw::ring::view::named_key;
 use splitbrain_draw::ring_shares::{Beliefs, has_faults};
+use splitbrain_layout::drag_preview::Plan;
 use splitbrain_presentation::player::Player;
 use splitbrain_presentation::topics::ring_data::{Comparing, ComparisonRow, KeyPath, RingPicture};
 use splitbrain_sim::protocol::NodeId;
@@ -32,6 +33,8 @@ pub struct RingState {
     pub cells: Option<Rc<dyn Cells>>,
     /// The name of the key that is looked up: the reader's, or else the one that the run names.
     name: Option<String>,
+    /// The move that `shares` preview.
+    plan: Option<Plan>,
     subject: Option<Subject>,
     comparing: Option<Box<dyn Comparing>>,
     pub comparison: Rc<Vec<ComparisonRow>>,
@@ -89,8 +92,12 @@ impl RingState {
                 source.sides = Rc::new(side_rings(&**player, beliefs, name.as_deref(), at));
                 self.name = name;
             }
-            if is_later || is_changed {
-                let shares = ShareCells::new(source);
+            let is_dragged = std::mem::replace(&mut self.plan, model.ring.plan) != self.plan;
+            if is_later || is_changed || is_dragged {
+                let shares = match &self.plan {
+                    Some(plan) => ShareCells::planned(source, plan),
+                    None => ShareCells::new(source),
+                };
                 if self.shares.as_deref() != Some(&shares) {
                     let shares = Rc::new(shares);
                     self.cells = Some(shares.clone());
