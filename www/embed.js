@@ -71,7 +71,7 @@
       .live :is(slot, img) { visibility: hidden; }
     }
     @media print {
-      /* The height that a `style` attribute reserves is that of a screen. */
+      /* The height that an inline style reserves is that of a screen. */
       :host([height]) { height: auto !important; overflow: visible !important; }
       img { content: var(--printed); }
       button, progress, p, div:not(.reserved.live) iframe, .poster :is(slot, iframe), .reserved:is(.live, .link) slot { display: none; }
