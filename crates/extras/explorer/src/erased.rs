@@ -76,6 +76,10 @@ impl Model for Erased {
         self.0.describe_run(steps)
     }
 
+    fn error(&self) -> Option<&str> {
+        self.0.error()
+    }
+
     fn heap_bytes(&self, state: &State) -> usize {
         self.0.heap_bytes(state)
     }
@@ -92,6 +96,7 @@ trait DynModel: Any {
     fn next(&self, state: &State, action: &Action) -> Option<State>;
     fn properties(&self) -> Vec<Property<Erased>>;
     fn describe_run(&self, steps: &[Action]) -> Vec<String>;
+    fn error(&self) -> Option<&str>;
     fn heap_bytes(&self, state: &State) -> usize;
     fn representative(&self, state: &State) -> State;
 }
@@ -137,6 +142,10 @@ impl<M: Model + 'static> DynModel for Typed<M> {
             actions.push(typed::<M::Action>(&**step).clone());
         }
         self.0.describe_run(&actions)
+    }
+
+    fn error(&self) -> Option<&str> {
+        self.0.error()
     }
 
     fn heap_bytes(&self, state: &State) -> usize {

@@ -167,11 +167,13 @@ impl<P: Protocol> TypedExploration<ProtocolModel<P>> {
 
 impl<M: Model> Exploration for TypedExploration<M> {
     fn advance(&mut self, states: usize, threads: usize) {
-        self.0.advance(states, threads);
+        if self.0.model().error().is_none() {
+            self.0.advance(states, threads);
+        }
     }
 
     fn status(&self) -> SearchStatus {
-        self.0.status()
+        if self.0.model().error().is_some() { SearchStatus::InvalidModel } else { self.0.status() }
     }
 
     fn counts(&self) -> Counts {

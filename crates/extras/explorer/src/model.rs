@@ -27,6 +27,12 @@ pub trait Model: Clone {
         steps.iter().map(|step| self.describe(step)).collect()
     }
 
+    /// Why the model can't be explored, if it can't. A search of it then ends at once, with
+    /// [`SearchStatus::InvalidModel`](crate::SearchStatus::InvalidModel).
+    fn error(&self) -> Option<&str> {
+        None
+    }
+
     /// The memory that a state uses on the heap, roughly. Only used for limits on memory.
     fn heap_bytes(&self, _state: &Self::State) -> usize {
         0

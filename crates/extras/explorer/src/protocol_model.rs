@@ -48,6 +48,8 @@ pub struct ProtocolModel<P: Protocol> {
     has_drift: bool,
     pub(crate) depends_on_clocks: bool,
     start: State<P>,
+    /// Why the budget that the model was made with does not fit the cluster.
+    pub(crate) error: Option<String>,
     /// What searches have covered so far, shared by all clones of the model.
     coverage: Arc<Coverage>,
 }
@@ -69,11 +71,9 @@ impl<P: Protocol> ProtocolModel<P> {
     /// Creates the model. `properties` names the safety properties to check, 64 at most: violations
     /// of others are ignored. `prefix` is usually empty.
     ///
-    /// # Panics
-    ///
     /// If the budget names an unknown node, or has twins or partitions that the cluster does not
-    /// allow. [`ProtocolModel::with_arbitrary`] and [`ProtocolModel::with_bounds`] add these parts
-    /// of a budget with an error instead.
+    /// allow, [`Model::error`] says so, and a search ends with
+    /// [`SearchStatus::InvalidModel`](crate::SearchStatus::InvalidModel).
     pub fn new(
         protocol: P,
         requests: Vec<(NodeId, P::Request)>,
@@ -101,14 +101,20 @@ impl<P: Protocol> ProtocolModel<P> {
             seed: 1,
             disk: DiskConfig::default(),
             start,
+            error: None,
             coverage: Arc::default(),
         };
         if budget == budget.benign() {
             return model;
         }
 
-        let model = model.with_arbitrary(budget.arbitrary);
-        model.and_then(|it| it.with_bounds(budget.bounds)).expect("a budget that fits the cluster")
+        let whole = model.clone().with_arbitrary(budget.arbitrary);
+        let whole = whole.and_then(|it| it.with_bounds(budget.bounds));
+        whole.unwrap_or_else(|error| ProtocolModel {
+            budget: budget.benign(),
+            error: Some(error),
+            ..model
+        })
     }
 
     /// The same model with the order that a scenario asks for: links keep theirs where `network`
@@ -416,6 +422,10 @@ impl<P: Protocol> Model for ProtocolModel<P> {
             })
         });
         properties.collect()
+    }
+
+    fn error(&self) -> Option<&str> {
+        self.error.as_deref()
     }
 
     fn heap_bytes(&self, state: &State<P>) -> usize {

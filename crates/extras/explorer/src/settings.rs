@@ -95,6 +95,8 @@ pub enum SearchStatus {
     StoppedAtMemory,
     /// The search found a violation, and [`Settings::stop_at_violation`] is set.
     StoppedAtViolation,
+    /// Nothing was explored, for the reason that [`Model::error`](crate::Model::error) gives.
+    InvalidModel,
 }
 
 /// The number and length of random walks.

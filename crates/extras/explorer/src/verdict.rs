@@ -54,7 +54,7 @@ impl Verdict {
     pub fn without_violation(status: SearchStatus) -> Verdict {
         Verdict::NotChecked(match status {
             SearchStatus::Exhausted => return Verdict::Holds,
-            SearchStatus::Running => Unchecked::Unfinished,
+            SearchStatus::Running | SearchStatus::InvalidModel => Unchecked::Unfinished,
             SearchStatus::Walked => Unchecked::Sampled,
             SearchStatus::StoppedAtStates => Unchecked::StateLimit,
             SearchStatus::StoppedAtMemory => Unchecked::MemoryLimit,

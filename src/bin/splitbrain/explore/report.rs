@@ -80,7 +80,9 @@ pub fn print_totals(
         writeln!(out, "total {total} states in all searches")?;
     }
     let stopped = match status {
-        SearchStatus::Exhausted | SearchStatus::StoppedAtViolation => None,
+        SearchStatus::Exhausted | SearchStatus::StoppedAtViolation | SearchStatus::InvalidModel => {
+            None
+        }
         SearchStatus::Running => Some("time"),
         SearchStatus::Walked => Some("walks"),
         SearchStatus::StoppedAtStates => Some("states"),

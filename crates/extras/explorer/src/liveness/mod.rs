@@ -133,6 +133,7 @@ impl<P: Protocol> LivenessSearch<P> {
         // A Byzantine node never recovers, so there is no run "after the last fault".
         let why = is_byzantine.then_some(Unchecked::Byzantine);
         let why = why.or(is_hopeless.then_some(Unchecked::ReadsClock));
+        let why = why.or(model.error.is_some().then_some(Unchecked::Unfinished));
         let outcome = why.map(Liveness::NotChecked);
         LivenessSearch {
             model,
@@ -189,6 +190,7 @@ impl<P: Protocol> LivenessSearch<P> {
     /// Returns whether the search goes on, and otherwise why it ended.
     pub fn status(&self) -> SearchStatus {
         match &self.outcome {
+            _ if self.model.error.is_some() => SearchStatus::InvalidModel,
             None => SearchStatus::Running,
             Some(Liveness::Violated { .. }) => SearchStatus::StoppedAtViolation,
             Some(Liveness::NotChecked(Unchecked::StateLimit)) => SearchStatus::StoppedAtStates,

@@ -2,6 +2,7 @@
 
 use splitbrain_explorer::budget::Budget;
 use splitbrain_explorer::exploration::{Exploration, TypedExploration};
+use splitbrain_explorer::liveness::LivenessSearch;
 use splitbrain_explorer::model::Model;
 use splitbrain_explorer::protocol_model::ProtocolModel;
 use splitbrain_explorer::settings::{SearchStatus, Settings};
@@ -23,6 +24,20 @@ fn shortest(model: &ProtocolModel<RuleTable>) -> Option<Vec<Action<RuleTable>>> 
     let mut search = TypedExploration::of_protocol(model.clone(), Settings::default());
     search.run_to_end(1);
     search.run(0)
+}
+
+#[test]
+fn a_budget_that_does_not_fit_ends_the_search_with_its_reason_and_no_verdict() {
+    for (budget, why) in [("crash=1 of Nobody", "Nobody"), ("twin=1,partition=1", "no twins")] {
+        let wrong = model(credulous(), &[(CLIENT, 0)], budget);
+        assert!(wrong.error().is_some_and(|error| error.contains(why)), "{:?}", wrong.error());
+
+        let mut search = TypedExploration::of_protocol(wrong.clone(), Settings::default());
+        assert_eq!(search.run_to_end(1), SearchStatus::InvalidModel);
+        let search = LivenessSearch::new(wrong, Settings::default());
+        assert_eq!(search.status(), SearchStatus::InvalidModel);
+    }
+    assert_eq!(model(credulous(), &[(CLIENT, 0)], "crash=1,partition=1").error(), None);
 }
 
 /// The client sends 0 once. The server fails if it gets a 1.
