@@ -38,6 +38,22 @@ pub struct Browser {
     pub shown_state: RefCell<String>,
 }
 
+/// Returns whether a field's value is valid, and otherwise says what it takes. For a pattern that
+/// is the field's title, because the browser's own sentence names no format.
+fn report_validity(input: &HtmlInputElement) -> bool {
+    input.set_custom_validity("");
+    if !input.pattern().is_empty() && !input.check_validity() {
+        input.set_custom_validity(&input.title());
+
+        // The message would otherwise keep the field invalid, whatever value it gets.
+        let field = input.clone();
+        let clear = Closure::<dyn Fn()>::new(move || field.set_custom_validity("")).into_js_value();
+        input.set_oninput(Some(clear.unchecked_ref()));
+        input.set_onblur(Some(clear.unchecked_ref()));
+    }
+    input.report_validity()
+}
+
 impl Browser {
     pub fn new(store: &StoreHandle) -> Rc<Browser> {
         Rc::new(Browser {
@@ -174,7 +190,7 @@ impl Platform for Browser {
     fn fitting_value(&self, event: &Event) -> Option<String> {
         let target = event.target()?;
         let input = target.dyn_ref::<HtmlInputElement>();
-        input.is_none_or(HtmlInputElement::report_validity).then(|| self.value(event))
+        input.is_none_or(report_validity).then(|| self.value(event))
     }
 
     fn field(&self, form: &NodeRef, name: &str) -> String {
