@@ -16,6 +16,7 @@ pub mod lessons;
 pub mod sandboxes;
 pub mod scripts;
 pub mod snapshots;
+pub mod unsent;
 
 use std::any::Any;
 

@@ -3,6 +3,7 @@
 use std::collections::BTreeMap;
 
 use clap::Args;
+use splitbrain::catalog::unsent::aimed_again;
 use splitbrain::catalog::{self, PROTOCOLS, own_scripts};
 use splitbrain::scenario::link::KERNEL_KEYS;
 use splitbrain::scenario::link::error::LinkError;
@@ -55,6 +56,7 @@ impl Constants {
         if self.is_empty() {
             return Ok(scenario);
         }
+        let before = scenario.clone();
         let mut settings: BTreeMap<String, String> = self.values.iter().cloned().collect();
         if let Some(text) = own_scripts::script_of(&scenario) {
             settings.retain(|name, _| !is_for_script(name, text));
@@ -63,8 +65,13 @@ impl Constants {
                 catalog::validate(changed.map_err(|it| refused(&it.en))?).map_err(invalid)?;
         }
         let pairs = Vec::from_iter(settings.iter().map(|(key, value)| format!("{key}={value}")));
-        with_settings(&scenario, &pairs.join("&"), PROTOCOLS)
-            .map_err(|error| refused(&LinkError { position: None, ..error }.to_string()))
+        let changed = with_settings(&scenario, &pairs.join("&"), PROTOCOLS)
+            .map_err(|error| refused(&LinkError { position: None, ..error }.to_string()))?;
+        // Faults that are given here are meant as they are.
+        if self.has("f") {
+            return Ok(changed);
+        }
+        catalog::validate(aimed_again(&before, changed.to_scenario())).map_err(invalid)
     }
 }
 

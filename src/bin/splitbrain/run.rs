@@ -151,6 +151,7 @@ fn changed(decoded: Decoded, args: &RunArgs) -> Result<Decoded, CliError> {
     }
     let scenario = args.constants.in_scenario(decoded.scenario)?;
     let changed = Scenario { seed: args.seed.unwrap_or(scenario.seed), ..scenario.to_scenario() };
+    let changed = catalog::unsent::aimed_again(&scenario, changed);
     let scenario = catalog::validate(changed).map_err(invalid)?;
     Ok(Decoded { scenario, provenance: None })
 }

@@ -1,20 +1,26 @@
 //! The warnings about something that the user typed, and that does not count.
 
+use std::collections::BTreeMap;
+
 use splitbrain::catalog;
 use splitbrain::catalog::own_scripts;
 use splitbrain::check::model_check::details::Caution;
 use splitbrain::lang::LocalizedText;
 use splitbrain::presentation::cluster::cluster_info::ClusterInfo;
 use splitbrain::presentation::comparison::Played;
+use splitbrain::presentation::notes::idle_faults::is_idle;
 use splitbrain::presentation::protocol_view::ProtocolView;
 use splitbrain::presentation::text::scripted;
+use splitbrain::presentation::text::writer_names::named_cluster;
 use splitbrain::scenario::constants::key;
 use splitbrain::scenario::scenario::Scenario;
 use splitbrain::script::constants::constants;
 use splitbrain::sim::Params;
+use splitbrain::sim::fault::TimedFault;
 
 use crate::constants::Constants;
 use crate::output::note;
+use crate::printable::shortened;
 
 /// A warning without a line.
 pub fn warning(id: &'static str, text: String) -> Caution {
@@ -74,10 +80,41 @@ fn unused_among(cluster: &ClusterInfo, params: &Params) -> Vec<(&'static str, Ca
 
 /// The warnings about faults and requests after the end of these runs.
 pub fn late_inputs(sides: &[Played]) -> Vec<Caution> {
-    let texts =
-        sides.iter().filter_map(|it| scripted::late_inputs(it.player.cluster(), &it.part.scenario));
+    let texts = sides
+        .iter()
+        .filter_map(|it| scripted::late_inputs(&named_cluster(&*it.player), &it.part.scenario));
     let mut warnings: Vec<Caution> = texts.map(|text| warning("late-input", text.en)).collect();
     warnings.dedup();
+    warnings
+}
+
+/// The faults that have no effect on any of these runs, in words, by their place in the scenario.
+pub fn idle_faults(sides: &[Played]) -> BTreeMap<usize, LocalizedText> {
+    let mut faults = BTreeMap::new();
+    for Played { part, player } in sides {
+        let (outcomes, cluster) = (player.fault_outcomes(), named_cluster(&**player));
+        for (index, (outcome, position)) in outcomes.iter().zip(&part.mapping.faults).enumerate() {
+            if is_idle(&**player, &outcomes, index) {
+                let timed = TimedFault { at: outcome.at, fault: outcome.fault.clone() };
+                faults.entry(*position).or_insert_with(|| Some(scripted::fault(&cluster, &timed)));
+            } else {
+                faults.insert(*position, None);
+            }
+        }
+    }
+    faults.into_iter().filter_map(|(position, words)| Some((position, words?))).collect()
+}
+
+/// The warning about these faults without effect, if there are any.
+pub fn unused_faults(faults: impl Iterator<Item = LocalizedText>) -> Option<Caution> {
+    let list = scripted::listed(faults)?;
+    Some(warning("unused-fault", format!("this hits nothing, and has no effect: {}", list.en)))
+}
+
+/// The warnings about the faults and requests that do not count in these runs.
+pub fn of_inputs(sides: &[Played]) -> Vec<Caution> {
+    let mut warnings = late_inputs(sides);
+    warnings.extend(unused_faults(idle_faults(sides).into_values()));
     warnings
 }
 
@@ -100,10 +137,10 @@ pub fn unused_by_all(sides: &[Played]) -> Vec<Caution> {
 
 /// The warnings about all that these runs were given in vain.
 pub fn of_runs(sides: &[Played]) -> Vec<Caution> {
-    [late_inputs(sides), unused_by_all(sides)].concat()
+    [of_inputs(sides), unused_by_all(sides)].concat()
 }
 
 /// Prints warnings on standard error.
 pub fn print(warnings: &[Caution]) {
-    warnings.iter().for_each(|warning| note(&warning.text.en));
+    warnings.iter().for_each(|warning| note(shortened(&warning.text.en)));
 }

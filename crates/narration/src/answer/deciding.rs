@@ -3,9 +3,10 @@
 use std::ops::RangeInclusive;
 
 use splitbrain_base::lang::LocalizedText;
+use splitbrain_base::localized;
 use splitbrain_presentation::clients::ledger::Request;
 use splitbrain_presentation::player::Player;
-use splitbrain_presentation::text::words::{at_time, joined, paragraph, sentence};
+use splitbrain_presentation::text::words::{at_time, joined, name, paragraph, sentence};
 use splitbrain_sim::protocol::NodeId;
 
 use crate::counts::{Standing, Tally};
@@ -91,6 +92,10 @@ pub fn last_request_explained(player: &dyn Player) -> LocalizedText {
 
     let count = count
         .map(|it| at_time(it.settled.time, &paragraph(&it.sentences_as_settled(player.cluster()))));
-    let step = step.map(|it| at_time(it.at.time, &sentence(&it.title)));
+    // The title would name a rule, which may have nothing to do with what the reader expects.
+    let step = step.and_then(|it| {
+        let who = name(player.cluster(), it.node?);
+        Some(at_time(it.at.time, &sentence(&localized!("{who} {}", "{who} {}", it.deed))))
+    });
     joined(&count.unwrap_or_default(), &step.unwrap_or_default())
 }

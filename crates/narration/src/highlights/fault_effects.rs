@@ -4,42 +4,44 @@
 use splitbrain_base::lang::{Lang, LocalizedText};
 use splitbrain_base::localized;
 use splitbrain_presentation::events::lanes::At;
+use splitbrain_presentation::notes::idle_faults;
 use splitbrain_presentation::player::{FaultOutcome, Player};
 use splitbrain_presentation::text::fault_words::describe_both;
 use splitbrain_presentation::text::words::{ms, name};
 use splitbrain_sim::fault::Fault;
 
-use crate::highlights::{Highlight, Rank, Topic};
+use crate::highlights::{Highlight, Highlights, Rank, Topic};
 
-/// The highlight of an event whose fault finds nothing to act on.
-pub(super) fn none(player: &dyn Player, all: &[FaultOutcome], at: At) -> Option<Highlight> {
-    let fault = &all.get(player.event(at.event, Lang::En)?.fault? as usize)?.fault;
-    // A crash before sending is a plain one on a side of a comparison that has nothing to send.
-    if let Fault::Drop { message } = fault
-        && all.iter().any(|it| it.at == at.time && it.fault == Fault::Crash { node: message.from })
-    {
-        return None;
+/// Whether an event is that of a fault which sets what is already set.
+pub(super) fn changes_nothing(player: &dyn Player, all: &[FaultOutcome], event: u32) -> bool {
+    let index = all.iter().position(|it| it.event == Some(event));
+    index.is_some_and(|index| idle_faults::is_idle(player, all, index))
+}
+
+impl Highlights {
+    /// Adds the highlight of an event whose fault has no effect.
+    pub(super) fn add_idle_fault(&mut self, player: &dyn Player, all: &[FaultOutcome], at: At) {
+        let index = player.event(at.event, Lang::En).and_then(|event| event.fault);
+        let Some(FaultOutcome { fault, .. }) = index.and_then(|it| all.get(it as usize)) else {
+            return;
+        };
+        // A crash before sending is a plain one on a side that has nothing to send.
+        if self.is_compared
+            && let Fault::Drop { message } = fault
+            && all
+                .iter()
+                .any(|it| it.at == at.time && it.fault == Fault::Crash { node: message.from })
+        {
+            return;
+        }
+
+        let what = describe_both(player.cluster(), fault);
+        let title = localized!("The fault “{}” has no effect", "故障“{}”未生效", what);
+        let why = idle_faults::reason(fault);
+        let topic = Topic::MessageFault(title.clone());
+        let highlight = Highlight::new(at, Rank::Fault, title, why.clone());
+        self.list.push(Highlight { is_benign: true, topic, effect: why, ..highlight });
     }
-    let what = describe_both(player.cluster(), fault);
-    let title = localized!("The fault “{}” has no effect", "故障“{}”未生效", what);
-    let why = match fault {
-        Fault::Crash { .. } | Fault::TearWrite { .. } | Fault::Pause { .. } => {
-            localized!("The node is not running", "该节点没有在运行")
-        }
-        Fault::Restart { .. } | Fault::RestartDiskLost { .. } => {
-            localized!("The node has not crashed", "该节点没有崩溃")
-        }
-        Fault::Drop { .. }
-        | Fault::Delay { .. }
-        | Fault::Duplicate { .. }
-        | Fault::Corrupt { .. } => {
-            localized!("That message is not on the network", "该消息不在网络上")
-        }
-        _ => LocalizedText::default(),
-    };
-    let topic = Topic::MessageFault(title.clone());
-    let highlight = Highlight::new(at, Rank::Fault, title, why.clone());
-    Some(Highlight { is_benign: true, topic, effect: why, ..highlight })
 }
 
 /// The ids of the messages that faults delay.

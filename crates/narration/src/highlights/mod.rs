@@ -209,6 +209,8 @@ pub struct Highlights {
     scanned: u32,
     /// The faults of the author's scenario. All others are the reader's.
     authored: Option<Vec<TimedFault>>,
+    /// Whether the run is a side of a comparison, whose faults may be meant for another side.
+    pub(crate) is_compared: bool,
     /// Whether any node has been leader so far.
     had_leader: bool,
     /// The faults that may explain the next change of leader.
@@ -296,9 +298,12 @@ impl Highlights {
             let Some(outline) = player.outline(event) else { break };
             let at = At { event, time: outline.time };
             match outline.kind {
-                EventCategory::Missed => self.list.extend(fault_effects::none(player, &faults, at)),
+                EventCategory::Missed => self.add_idle_fault(player, &faults, at),
                 EventCategory::Deliver => {
                     self.list.extend(fault_effects::late_arrival(player, &delayed, at));
+                }
+                _ if outline.is_fault && fault_effects::changes_nothing(player, &faults, event) => {
+                    self.add_idle_fault(player, &faults, at);
                 }
                 _ if outline.is_fault => self.add_fault(player, &faults, at),
                 _ => {}

@@ -80,10 +80,12 @@ impl Subject {
                 .any(|rule| switched.contains(&rule.spec.key));
         }
 
+        let mut highlights =
+            Highlights::new(original.as_ref().map(|whole| authored_faults(&run, whole)));
+        highlights.is_compared = !run.script.compared_with.is_empty();
+
         Subject {
-            highlights: Highlights::new(
-                original.as_ref().map(|whole| authored_faults(&run, whole)),
-            ),
+            highlights,
             earlier: None,
             side,
             all_sides,

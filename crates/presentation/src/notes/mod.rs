@@ -4,6 +4,7 @@ mod byzantine;
 pub mod dead_end;
 pub mod fault_titles;
 pub mod fault_words;
+pub mod idle_faults;
 pub mod reading;
 pub mod scene;
 pub mod schedule;

@@ -1,10 +1,37 @@
 //! A crash between a node's step and its sends. The simulator has no such fault, so a scenario has
 //! drops of all that the node has just sent and then its crash, and they are told as one.
 
+use std::ops::Range;
+
+use splitbrain_sim::fault::{Fault, TimedFault};
 use splitbrain_sim::protocol::NodeId;
 use splitbrain_sim::time::Time;
 
 use crate::player::{EventCategory, MessageEnd, MessageView, Player};
+
+/// Faults that have the form of a crash before sending. Only their run shows whether they are one.
+pub struct DropsAndCrash {
+    pub node: NodeId,
+    pub at: Time,
+    /// Their positions among the faults. The crash is the last.
+    pub positions: Range<usize>,
+}
+
+/// Each crash that directly follows drops of its node's messages, in the same instant.
+pub fn drops_and_crashes(faults: &[TimedFault]) -> Vec<DropsAndCrash> {
+    let mut found = Vec::new();
+    for (index, crash) in faults.iter().enumerate() {
+        let &TimedFault { at, fault: Fault::Crash { node } } = crash else { continue };
+        let is_own_drop = |it: &&TimedFault| {
+            it.at == at && matches!(it.fault, Fault::Drop { message } if message.from == node)
+        };
+        let drops = faults[..index].iter().rev().take_while(is_own_drop).count();
+        if drops > 0 {
+            found.push(DropsAndCrash { node, at, positions: index - drops..index + 1 });
+        }
+    }
+    found
+}
 
 /// The messages that a node sends to other nodes at exactly `time`, in the order of sending.
 pub fn sent_at(player: &dyn Player, node: NodeId, time: Time) -> Vec<MessageView> {

@@ -4,6 +4,7 @@ use std::any::Any;
 
 use splitbrain_base::lang::Lang;
 use splitbrain_sim::event::EventKind;
+use splitbrain_sim::fault::Fault;
 use splitbrain_sim::protocol::{NodeId, StateValue};
 
 use crate::dyn_protocol::DynProtocol;
@@ -37,6 +38,10 @@ impl<P: ProtocolView> SimulatedRun for Playback<P> {
                 flight.map(|(_, flight)| sim.world().lies(self.protocol(), &flight.envelope));
             lies.iter().flatten().map(P::Message::to_string).collect()
         })
+    }
+
+    fn would_be_idle(&self, fault: &Fault, applied: u32) -> bool {
+        self.run.with_state_at(applied, |sim, _| sim.would_be_idle(self.run.setup(), fault))
     }
 
     fn tears_write(&self, event: u32) -> bool {

@@ -31,15 +31,20 @@ pub fn late_inputs(cluster: &ClusterInfo, scenario: &Scenario) -> Option<Localiz
     let Scenario { faults, requests, until, .. } = scenario;
     let faults = faults.iter().filter(|it| it.at > *until).map(|it| fault(cluster, it));
     let requests = requests.iter().filter(|it| it.at > *until).map(|it| request(cluster, it));
-    let mut late = faults.chain(requests);
-    let mut list = late.next()?;
-    for (named, next) in (1..=NAMED_MAX).zip(late) {
-        let next = if named < NAMED_MAX { next } else { LocalizedText::same("…") };
-        list = localized!("{}; {}", "{}；{}", list, next);
-    }
+    let list = listed(faults.chain(requests))?;
     Some(localized!(
         "the run ends at {until} ms, so this never happens: {}",
         "运行在 {until} ms 结束，因此以下事件不会发生：{}",
         list
     ))
+}
+
+/// The first few of some faults and requests; `None` if there are none.
+pub fn listed(mut inputs: impl Iterator<Item = LocalizedText>) -> Option<LocalizedText> {
+    let mut list = inputs.next()?;
+    for (named, next) in (1..=NAMED_MAX).zip(inputs) {
+        let next = if named < NAMED_MAX { next } else { LocalizedText::same("…") };
+        list = localized!("{}; {}", "{}；{}", list, next);
+    }
+    Some(list)
 }

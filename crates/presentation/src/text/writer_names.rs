@@ -61,7 +61,11 @@ pub fn named_note(note: &LocalizedText, lang: Lang, player: &dyn Player) -> Stri
 
 /// One of our texts, with names in place of ids and accounts. Quoted values stay.
 pub fn with_names(text: &str, player: &dyn Player) -> String {
-    let (cluster, names) = (player.cluster(), player.names());
+    with_names_of(text, player.cluster(), player.names())
+}
+
+/// The same without a run.
+pub fn with_names_of(text: &str, cluster: &ClusterInfo, names: &WriterNames) -> String {
     if names.is_empty() {
         return text.to_string();
     }

@@ -29,10 +29,20 @@ impl<P: Protocol> Simulation<P> {
     /// fault has no target.
     pub(super) fn inject(&mut self, setup: &SimulationConfig<P>, index: usize) -> Event<P> {
         let fault_index = index as u32;
-        let fault = &setup.faults[index].fault;
-        let exists = |node: NodeId| node.0 < self.world.existing_count();
+        let event = self.carry_out(setup, &setup.faults[index].fault, fault_index);
+        let mut event = event.unwrap_or_else(|| self.event_without_effects(EventKind::Missed));
+        event.fault = Some(fault_index);
+        event
+    }
 
-        let event = match fault {
+    pub(super) fn carry_out(
+        &mut self,
+        setup: &SimulationConfig<P>,
+        fault: &Fault,
+        fault_index: u32,
+    ) -> Option<Event<P>> {
+        let exists = |node: NodeId| node.0 < self.world.existing_count();
+        match fault {
             // A twin that is yet to be created is no target, and nor is a message that never enters
             // the network.
             _ if !fault.highest_node().is_none_or(exists) => None,
@@ -70,11 +80,7 @@ impl<P: Protocol> Simulation<P> {
             Fault::Twin { node, side } => self.set_twin(setup, *node, side),
             Fault::Lie { message, variant } => self.lie(setup, *message, *variant),
             Fault::Rot { node, place } => self.rot(setup, *node, *place),
-        };
-
-        let mut event = event.unwrap_or_else(|| self.event_without_effects(EventKind::Missed));
-        event.fault = Some(fault_index);
-        event
+        }
     }
 
     fn drop_message(&mut self, setup: &SimulationConfig<P>, name: MessageName) -> Option<Event<P>> {

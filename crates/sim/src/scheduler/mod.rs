@@ -9,6 +9,7 @@ pub mod effects;
 mod explanations;
 pub mod fault_injection;
 pub mod flight;
+mod idle_faults;
 #[doc(hidden)]
 pub mod inbox;
 #[doc(hidden)]

@@ -29,7 +29,7 @@ use crate::model_check::{self, Findings};
 use crate::progress::Progress;
 use crate::searched::Searched;
 use crate::simulation::{Snapshots, simulate};
-use crate::warnings::late_inputs;
+use crate::warnings::of_inputs;
 
 const NO_SEARCH: &str = "nothing was model-checked, because there is no \"search\" line: add one, \
      such as \"search crash=1, timer=2\", or pass --budget";
@@ -104,7 +104,7 @@ fn check_properties(
 
     let lines = own_scripts::property_lines(own_scripts::text(&scenario));
     let sides = simulate(&scenario, Snapshots::Many, &Progress::start("Simulating"))?;
-    suite.warnings.extend(late_inputs(&sides));
+    suite.warnings.extend(of_inputs(&sides));
     for side in sides {
         let player = &*side.player;
         let at = Moment { applied: player.event_count(), time: scenario.until };

@@ -3,6 +3,7 @@
 
 use splitbrain_base::localized;
 use splitbrain_presentation::measures::{DEADLINE_MS_DEFAULT, Measure, Unit};
+use splitbrain_presentation::notes::unsent::{DropsAndCrash, drops_and_crashes};
 use splitbrain_scenario::link::error::{LinkError, LinkErrorKind};
 use splitbrain_scenario::link::repair::is_of_links;
 use splitbrain_scenario::link::syntax::{NONE, SourceSpan, print_request};
@@ -38,6 +39,9 @@ pub fn read(text: &str, protocols: &dyn Protocols) -> Result<ValidExperiment, Ex
     let (chaos, at_leader) = pairs.parsed("chaos", values::parse_aimed_chaos)?.unwrap_or_default();
     // A shared experiment keeps its meaning.
     let is_shared = checksum::sealed_link(&payload).is_some_and(is_experiment);
+    if !is_shared {
+        check_repeatable(&scenario, protocols.infos())?;
+    }
     let sets_election = pairs.value(ELECTION).is_some() || vary.iter().any(|it| it.key == ELECTION);
     let ties_spread = match pairs.value(SPREAD) {
         Some(_) => pairs.own.iter().any(|pair| pair.text == SPREAD_PAIR),
@@ -101,8 +105,30 @@ pub fn with_defaults(
     has_until: bool,
     protocols: &dyn Protocols,
 ) -> Result<ValidExperiment, ExperimentError> {
+    check_repeatable(&experiment.scenario, protocols.infos())?;
     let given = Given { measure: has_measure, until: has_until, requests: false, keys: true };
     completed(experiment, given, protocols)
+}
+
+/// Refuses a crash before sending, as in a text: with other seeds, its faults are another crash.
+fn check_repeatable(scenario: &Scenario, infos: &[ProtocolInfo]) -> Result<(), ExperimentError> {
+    // A story that drops messages as their sender crashes does not mean the instant of sending.
+    let story = || Some(link::decode(scenario.base?, infos).ok()?.scenario);
+    let is_of_story = |faults: &[TimedFault]| {
+        story().is_some_and(|story| faults.iter().all(|it| story.faults.contains(it)))
+    };
+    let mut crashes = drops_and_crashes(&scenario.faults).into_iter();
+    match crashes.find(|it| !is_of_story(&scenario.faults[it.positions.clone()])) {
+        Some(DropsAndCrash { at, .. }) => Err(ExperimentError::of(
+            "f",
+            localized!(
+                "an experiment can’t repeat the crash before sending at {at} ms, because it acts \
+                 on the messages of one run; make it a plain crash instead",
+                "实验无法重复 {at} ms 的发送前崩溃，因为它作用于某一次运行中的消息；请改为普通的崩溃"
+            ),
+        )),
+        None => Ok(()),
+    }
 }
 
 /// What needs no default.

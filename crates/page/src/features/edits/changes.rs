@@ -1,13 +1,16 @@
 //! What an edit changed, in words: `crash A2`, `remove “partition {A3} | rest”`.
 
 use splitbrain_base::lang::{Lang, StaticText};
-use splitbrain_presentation::player::ClusterInfo;
+use splitbrain_base::text;
+use splitbrain_presentation::notes::unsent::{drops_and_crashes, sent_at};
+use splitbrain_presentation::player::{ClusterInfo, Player};
 use splitbrain_presentation::script::requests::FormsByNode;
 use splitbrain_scenario::scenario::{Scenario, TimedRequest};
 use splitbrain_sim::fault::TimedFault;
 use splitbrain_sim::time::Time;
 
-use crate::ui::strings::faults::describe;
+use crate::ui::derived::panels::label_of;
+use crate::ui::strings::faults::{describe, node_name};
 use crate::ui::strings::sentences;
 
 const CHANGE: StaticText = StaticText::new("change “{}”", "修改“{}”");
@@ -25,8 +28,8 @@ pub struct Change<'a> {
     pub forms: &'a FormsByNode,
     pub before: &'a Scenario,
     pub after: &'a Scenario,
-    /// Returns the label of the message that a fault targets, if it is known.
-    pub label: &'a dyn Fn(&TimedFault) -> Option<&'a str>,
+    /// The run of one of the two, which has the messages that their faults name.
+    pub player: &'a dyn Player,
     pub lang: Lang,
 }
 
@@ -37,14 +40,18 @@ impl Change<'_> {
             return PROTOCOL.get(self.lang).to_string();
         }
         // Other settings may renumber the nodes, and then the same input looks different.
-        if self.before.params != self.after.params && self.has_as_many_inputs() {
+        // A crash before sending moves with them, and with the seed and the network.
+        let (before, after) = (self.before, self.after);
+        let has_same_setup = (&before.params, before.seed, &before.network)
+            == (&after.params, after.seed, &after.network);
+        if !has_same_setup && self.has_as_many_inputs() {
             return self.setting();
         }
 
         // A script may have thousands of requests, and an edit changes few.
         let (old, new) = strip_common(&self.before.requests, &self.after.requests);
-        let before = self.script(old, &self.before.faults);
-        let after = self.script(new, &self.after.faults);
+        let (old_faults, new_faults) = strip_common(&before.faults, &after.faults);
+        let (before, after) = (self.script(old, old_faults), self.script(new, new_faults));
         let added = first_missing(&after, &before);
         match (added, first_missing(&before, &after)) {
             (Some(added), None) => added.to_string(),
@@ -55,7 +62,11 @@ impl Change<'_> {
     }
 
     fn has_as_many_inputs(&self) -> bool {
-        let count = |it: &Scenario| (it.requests.len(), it.faults.len());
+        let count = |it: &Scenario| {
+            let crashes = drops_and_crashes(&it.faults);
+            let drops: usize = crashes.iter().map(|crash| crash.positions.len() - 1).sum();
+            (it.requests.len(), it.faults.len() - drops)
+        };
         count(self.before) == count(self.after)
     }
 
@@ -64,10 +75,25 @@ impl Change<'_> {
         let requests = requests.iter().map(|request| {
             (request.at, sentences::request(self.cluster, self.forms, request, self.lang))
         });
-        let faults = faults.iter().map(|timed| {
-            (timed.at, describe(self.cluster, &timed.fault, (self.label)(timed), self.lang))
-        });
-        requests.chain(faults).collect()
+        requests.chain(self.faults(faults)).collect()
+    }
+
+    /// The same for faults, of which a crash before sending is one, as in their list.
+    fn faults(&self, faults: &[TimedFault]) -> Vec<(Time, String)> {
+        let (cluster, lang) = (self.cluster, self.lang);
+        let mut described = Vec::from_iter(faults.iter().map(|timed| {
+            let label = label_of(self.player, timed);
+            (timed.at, describe(cluster, &timed.fault, label.as_deref(), lang))
+        }));
+        for crash in drops_and_crashes(faults).into_iter().rev() {
+            let sent = sent_at(self.player, crash.node, Time(crash.at.us().saturating_sub(1)));
+            if sent.len() + 1 == crash.positions.len() {
+                let name = node_name(cluster, crash.node);
+                let words = text!(lang, "crash {name} before it sends", "让 {name} 在发送前崩溃");
+                described.splice(crash.positions, [(crash.at, words)]);
+            }
+        }
+        described
     }
 
     fn setting(&self) -> String {

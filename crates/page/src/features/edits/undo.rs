@@ -2,7 +2,6 @@
 
 use splitbrain_base::lang::StaticText;
 use splitbrain_scenario::scenario::Scenario;
-use splitbrain_sim::fault::TimedFault;
 use yew::prelude::*;
 
 use crate::features::edits::changes::Change;
@@ -48,29 +47,28 @@ pub fn named_buttons(ui: &UiContext, undo: Option<String>, redo: Option<String>)
 /// Returns the undo button's label, such as `Undo: crash A2`, or `None` if there is nothing to
 /// undo.
 pub fn undo(context: &RenderContext) -> Option<String> {
-    let before = context.model.edits.undo.last()?.document.scenario.shared();
-    Some(name(context, strings::UNDO, (before, context.run.edited())))
+    let before = context.model.edits.undo.last()?.document.scenario.as_deref();
+    Some(name(context, strings::UNDO, before.zip(context.run.whole.as_deref())))
 }
 
 /// Returns the redo button's label, such as `Redo: crash A2`, or `None` if there is nothing to
 /// redo.
 pub fn redo(context: &RenderContext) -> Option<String> {
-    let after = context.model.edits.redo.last()?.document.scenario.shared();
-    Some(name(context, strings::REDO, (context.run.edited(), after)))
+    let after = context.model.edits.redo.last()?.document.scenario.as_deref();
+    Some(name(context, strings::REDO, context.run.whole.as_deref().zip(after)))
 }
 
+/// `change` has the scenarios before and after the edit, unless one of them is a diagram.
 fn name(
     context: &RenderContext,
     act: StaticText,
-    (before, after): (&Scenario, &Scenario),
+    change: Option<(&Scenario, &Scenario)>,
 ) -> String {
+    let Some((before, after)) = change else { return context.ui.t(act).into() };
+
     let run = context.run;
     let lang = context.ui.lang;
-    let label = |timed: &TimedFault| {
-        let index = run.edited().faults.iter().position(|fault| fault == timed)?;
-        context.derived.fault_labels.get(index)?.as_deref()
-    };
-    let forms = &run.forms_by_node();
-    let change = Change { cluster: &run.cluster, forms, before, after, label: &label, lang };
+    let (forms, player) = (&run.forms_by_node(), &**run.player.borrow());
+    let change = Change { cluster: &run.cluster, forms, before, after, player, lang };
     act_on(act.get(lang), &change.words(), lang)
 }

@@ -5,6 +5,7 @@ use std::cell::OnceCell;
 
 use ::splitbrain_catalog as catalog;
 use splitbrain_catalog::lessons::LessonStep;
+use splitbrain_catalog::unsent::aimed_again;
 use splitbrain_presentation::events::lanes::Clients;
 use splitbrain_presentation::player::LocalizedText;
 use splitbrain_scenario::annotation::is_annotation;
@@ -18,6 +19,7 @@ use splitbrain_sim::time::Time;
 use splitbrain_sim::world::network::Latency;
 use splitbrain_steps::renamed;
 
+use crate::features::diagram::functions::Diagrams;
 use crate::features::drafts::steps;
 use crate::features::edits::{earlier, refusal, run_length, timers};
 use crate::features::faults::numbering::{keeping_names, keeping_twins};
@@ -32,17 +34,17 @@ use crate::state::course::Record;
 use crate::state::drafts::Reason;
 use crate::state::edits::{EditMsg, UNDO_MAX, Version};
 use crate::state::model::{Dialog, Model, Place};
-use crate::state::msg::Cmd;
+use crate::state::msg::{Cmd, Outcome};
 use crate::state::notices::Problem;
 use crate::state::options::Layer;
 use crate::state::playback::{Endless, PlaybackMsg, RunLength, ahead_of};
 use crate::state::selection::{Selection, Tool};
 use crate::state::story::Restart;
 
-pub fn update(model: &mut Model, msg: EditMsg) -> Vec<Cmd> {
-    match msg {
-        EditMsg::Undone => undo(model),
-        EditMsg::Redone => redo(model),
+pub fn update(model: &mut Model, msg: EditMsg, diagrams: Diagrams) -> Outcome {
+    Ok(match msg {
+        EditMsg::Undone => undo(model, diagrams)?,
+        EditMsg::Redone => redo(model, diagrams)?,
         _ if !model.editable() => refuse_edit(model),
         EditMsg::StageEmptied => empty_stage(model),
         EditMsg::ParamChanged { key, value } => switch_rule(model, key, &value),
@@ -56,9 +58,9 @@ pub fn update(model: &mut Model, msg: EditMsg) -> Vec<Cmd> {
         EditMsg::RulesFixed => fix_rules(model),
         EditMsg::RulesCompared => compare_rules(model),
         EditMsg::OriginalRestored => restore_original(model),
-        EditMsg::SeedChanged { seed } => play_out(model, |scenario| scenario.seed = seed),
+        EditMsg::SeedChanged { seed } => change_setup(model, |scenario| scenario.seed = seed),
         EditMsg::UntilChanged { until } => set_length(model, until),
-        EditMsg::LatencyChanged { min, max } => play_out(model, |scenario| {
+        EditMsg::LatencyChanged { min, max } => change_setup(model, |scenario| {
             let min_us = min.us();
             let max_us = max.us();
             scenario.network.default.latency = if min == max {
@@ -69,14 +71,14 @@ pub fn update(model: &mut Model, msg: EditMsg) -> Vec<Cmd> {
         }),
         EditMsg::TimersScaled { percent } => {
             let nodes = model.run().map_or(0, |run| run.cluster.originals().len());
-            play_out(model, |scenario| timers::scale(scenario, nodes, percent))
+            change_setup(model, |scenario| timers::scale(scenario, nodes, percent))
         }
-        EditMsg::KeptRunning => keep_running(model),
+        EditMsg::KeptRunning => at_fixed_times(model, keep_running),
         EditMsg::RunContinued => continue_run(model),
         EditMsg::LossChanged { ppm } => {
-            play_out(model, |scenario| scenario.network.default.loss_ppm = ppm)
+            change_setup(model, |scenario| scenario.network.default.loss_ppm = ppm)
         }
-    }
+    })
 }
 
 /// Gives a node another name, or else says in the form why it can't have that one.
@@ -181,7 +183,7 @@ fn take_step(model: &mut Model) -> Vec<Cmd> {
 }
 
 /// Sets a parameter. A story resumes from the last note before the old and new runs diverge.
-fn switch_rule(model: &mut Model, key: &str, value: &str) -> Vec<Cmd> {
+pub fn switch_rule(model: &mut Model, key: &str, value: &str) -> Vec<Cmd> {
     let change = with_params(model, vec![(key, value)]);
     // A written text has the names of the nodes, and is run again anyway.
     let is_written = model.text.is_written();
@@ -198,8 +200,25 @@ fn switch_rule(model: &mut Model, key: &str, value: &str) -> Vec<Cmd> {
     if model.story.waits_at_notes {
         restarted(model, Restart::AtDifference, |model| edit_and_grow(model, change))
     } else {
-        play_out(model, change)
+        change_setup(model, change)
     }
+}
+
+/// Changes what the times of messages depend on, and aims each crash before sending again. A
+/// written text does that by its steps.
+fn change_setup(model: &mut Model, change: impl FnOnce(&mut Scenario)) -> Vec<Cmd> {
+    let before = if edits_text(model) { None } else { model.run().and_then(|it| it.whole.clone()) };
+    play_out(model, |scenario| {
+        change(scenario);
+        if let Some(before) = &before {
+            *scenario = aimed_again(before, scenario.clone());
+        }
+    })
+}
+
+/// Whether an edit is written into a text, which is then run.
+fn edits_text(model: &Model) -> bool {
+    model.text.is_written() && model.layer() == Layer::Full
 }
 
 /// Changes the scenario, and lets its run grow until it has settled or is stuck.
@@ -318,11 +337,13 @@ fn restarted(
 
 /// Returns to the author's run. The user's run stays in its draft.
 fn restore_original(model: &mut Model) -> Vec<Cmd> {
-    let original = model.run().and_then(|run| narrator::original(model, run.edited()));
+    let original = model.run().and_then(|run| {
+        let original = narrator::original(model, run.edited())?;
+        Some(original.with_names(&run.edited().names, &catalog::protocols()))
+    });
     let Some((original, before)) = original.zip(present_version(model)) else { return Vec::new() };
 
     let (generation, steps) = (model.generation, steps::of(&model.edits));
-    let original = original.with_names(&before.document.scenario.names, &catalog::protocols());
     let cmds = commit(model, original);
     if model.generation != generation {
         earlier::keep(model, &before, steps, Reason::Discarded);
@@ -381,16 +402,33 @@ fn outdates_answer(before: &Scenario, after: &Scenario) -> bool {
 /// Makes an edited scenario the open run. If the user has written the run as text, the run before
 /// the edit is remembered, so that the difference can then be inserted into that text.
 fn commit_for_text(model: &mut Model, scenario: ValidScenario) -> Vec<Cmd> {
-    let mut edited_run = model.text.edited_run.clone();
-    if model.text.is_written() && model.layer() == Layer::Full {
-        edited_run = edited_run.or(model.run().and_then(|run| run.whole.clone()));
-    }
+    let edited_run =
+        if edits_text(model) { run_of_text(model) } else { model.text.edited_run.clone() };
     let generation = model.generation;
     let cmds = commit(model, scenario);
     if model.generation != generation {
         model.text.edited_run = edited_run;
+        model.text.keeps_times = false;
     }
     cmds
+}
+
+/// Applies an edit that a program may ask for, even of a figure. A written text gets it, and its
+/// later steps keep their times.
+pub fn at_fixed_times(model: &mut Model, change: impl FnOnce(&mut Model) -> Vec<Cmd>) -> Vec<Cmd> {
+    let (edited_run, generation) = (run_of_text(model), model.generation);
+    let cmds = change(model);
+    if model.generation != generation {
+        model.text.edited_run = edited_run;
+        model.text.keeps_times = true;
+    }
+    cmds
+}
+
+/// The run that the written text gives, if there is such a text.
+fn run_of_text(model: &Model) -> Option<ValidScenario> {
+    let open = if model.text.is_written() { model.run()?.whole.clone() } else { None };
+    model.text.edited_run.clone().or(open)
 }
 
 /// Keeps the last edit out of the written text, which stays in its draft and in the undo history.
@@ -413,7 +451,7 @@ pub fn follow_text(model: &mut Model, scenario: ValidScenario) {
 /// this leaves. Every edit goes through here.
 pub fn commit(model: &mut Model, scenario: ValidScenario) -> Vec<Cmd> {
     let Some(before) = present_version(model) else { return Vec::new() };
-    if scenario == before.document.scenario {
+    if Some(&scenario) == before.document.scenario.as_ref() {
         return Vec::new();
     }
     let seen = model.playback.watched_until;
@@ -432,13 +470,15 @@ pub fn commit(model: &mut Model, scenario: ValidScenario) -> Vec<Cmd> {
         cmds.insert(0, Cmd::AddEntry);
     }
     model.text.edited_run = None;
-    add_step(model, before, &scenario, seen);
+    add_step(model, before, Some(&*scenario), seen);
     cmds
 }
 
-/// Records that Undo returns from `after` to `before`, and keeps the runs that this leaves.
-pub fn add_step(model: &mut Model, before: Version, after: &Scenario, watched_until: Time) {
+/// Records that Undo returns to `before` from `after`, which is `None` for a diagram, and keeps the
+/// runs that this leaves.
+pub fn add_step(model: &mut Model, before: Version, after: Option<&Scenario>, watched_until: Time) {
     earlier::keep_lost(model, &before, after, watched_until);
+    model.edits.slider = None;
     model.edits.undo.push(before);
     if model.edits.undo.len() > UNDO_MAX {
         model.edits.undo.remove(0);
@@ -499,27 +539,43 @@ pub fn refuse(model: &mut Model, text: LocalizedText) -> Vec<Cmd> {
     Vec::new()
 }
 
-fn undo(model: &mut Model) -> Vec<Cmd> {
+fn undo(model: &mut Model, diagrams: Diagrams) -> Outcome {
+    let Some(version) = model.edits.undo.last().cloned() else { return Ok(Vec::new()) };
     let now = present_version(model);
-    let Some(version) = model.edits.undo.pop() else { return Vec::new() };
-    let cmds = restore(model, version);
+    let cmds = restore(model, version, diagrams)?;
+    model.edits.undo.pop();
     model.edits.redo.extend(now);
-    cmds
+    Ok(cmds)
 }
 
-fn redo(model: &mut Model) -> Vec<Cmd> {
-    let Some(version) = model.edits.redo.pop() else { return Vec::new() };
+fn redo(model: &mut Model, diagrams: Diagrams) -> Outcome {
+    let Some(version) = model.edits.redo.last().cloned() else { return Ok(Vec::new()) };
     let now = present_version(model);
-    let cmds = restore(model, version);
+    let cmds = restore(model, version, diagrams)?;
+    model.edits.redo.pop();
     model.edits.undo.extend(now);
-    cmds
+    Ok(cmds)
 }
 
-fn restore(model: &mut Model, Version { document, playhead, length, .. }: Version) -> Vec<Cmd> {
-    let cmds = replace(model, document.scenario.clone(), playhead.time, length);
+fn restore(model: &mut Model, version: Version, diagrams: Diagrams) -> Outcome {
+    let Version { document, playhead, length, .. } = version;
+    model.edits.slider = None;
+    let Some(scenario) = document.scenario.clone() else {
+        let cmds = (diagrams?.show)(model, document.diagram().unwrap_or_default());
+        model.restore(document);
+        return Ok(cmds);
+    };
+
+    // A diagram has left no story, selection or panels that a scenario could go on with.
+    let mut cmds = Vec::new();
+    if model.is_diagram() {
+        model.in_same_draft(|model| cmds = open::open_fresh(model, scenario.clone(), None));
+        model.show_text();
+    }
+    cmds.extend(replace(model, scenario, playhead.time, length));
     playback::update::seek_within_instant(model, playhead);
     model.restore(document);
-    cmds
+    Ok(cmds)
 }
 
 pub fn present_version(model: &Model) -> Option<Version> {

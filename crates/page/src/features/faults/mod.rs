@@ -2,6 +2,7 @@
 
 mod draft;
 mod fault_sentence;
+pub(crate) mod idle;
 pub(crate) mod list;
 pub(crate) mod lookup;
 pub(crate) mod numbering;

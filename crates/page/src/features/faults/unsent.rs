@@ -1,34 +1,22 @@
 //! A crash before sending, as the page makes and lists it.
 
 use ::splitbrain_catalog as catalog;
+use splitbrain_catalog::unsent::{outlasts, sendings};
 use splitbrain_presentation::notes::unsent::{crash_of_drop, kind_name, sent_at};
-use splitbrain_presentation::player::{MessageView, Moment, Player};
+use splitbrain_presentation::player::{MessageView, Moment};
 use splitbrain_scenario::scenario::Scenario;
-use splitbrain_sim::fault::{Fault, TimedFault};
+use splitbrain_sim::fault::TimedFault;
 use splitbrain_sim::protocol::NodeId;
 use splitbrain_sim::time::Time;
 
-use crate::features::faults::timing::is_in_flight;
 use crate::state::model::Run;
-
-/// The number of events that are simulated at once, in search of a node's next messages.
-const EVENTS_PER_STEP: u32 = 256;
 
 /// The messages that a crash of a node right after a moment can keep it from sending: all that it
 /// sends in that instant, unless one of them is no longer in flight by its end.
 pub fn at(run: &Run, node: NodeId, moment: Moment) -> Vec<MessageView> {
-    stoppable(&**run.player.borrow(), node, moment)
-}
-
-fn stoppable(player: &dyn Player, node: NodeId, moment: Moment) -> Vec<MessageView> {
-    let sent = sent_at(player, node, moment.time);
-    let end = end_of_instant(player, moment.time);
-    let can_stop = |it: &MessageView| it.sent_by < moment.applied && is_in_flight(it, end);
+    let sent = sent_at(&**run.player.borrow(), node, moment.time);
+    let can_stop = |it: &MessageView| it.sent_by < moment.applied && outlasts(it, moment.time);
     if sent.iter().all(can_stop) { sent } else { Vec::new() }
-}
-
-fn end_of_instant(player: &dyn Player, time: Time) -> Moment {
-    Moment { applied: player.events_until(time), time }
 }
 
 /// The faults with which `node` crashes before the first messages that it sends from `at` on, or
@@ -42,35 +30,14 @@ pub fn crash_from(
     let sides = catalog::open_sides(&catalog::validate(scenario.clone()).ok()?).ok()?;
     let player = &mut *sides.into_iter().nth(side)?.player;
 
-    // The crash itself is a microsecond after its messages.
-    let from = Time(at.us().saturating_sub(1));
-    let mut chosen: Option<(Time, Vec<MessageView>)> = None;
-    let mut event = 0;
-    while chosen.as_ref().is_none_or(|(time, _)| *time < from) {
-        // An instant is whole once the simulation has passed it.
-        let progress = player.progress();
-        match player.outline(event).map(|it| it.time) {
-            Some(time) if progress.finished || time < progress.simulated => {
-                let end = end_of_instant(player, time);
-                let sent = stoppable(player, node, end);
-                if !sent.is_empty() {
-                    chosen = Some((time, sent));
-                }
-                event = end.applied;
-            }
-            None if progress.finished => break,
-            _ => _ = player.advance(EVENTS_PER_STEP),
+    let mut chosen = None;
+    for sending in sendings(player, node, u32::MAX) {
+        // The crash itself is a microsecond after its messages.
+        if chosen.insert(sending).time + 1 >= at {
+            break;
         }
     }
-
-    let (time, sent) = chosen?;
-    let drops = sent.into_iter().map(|message| Fault::Drop { message: message.name });
-    Some(
-        drops
-            .chain([Fault::Crash { node }])
-            .map(|fault| TimedFault { at: time + 1, fault })
-            .collect(),
-    )
+    Some(chosen?.crash())
 }
 
 /// The kind of the first message that a crash at a moment can stop; empty if there is none.

@@ -6,11 +6,11 @@ use splitbrain_sim::fault::{Fault, TimedFault};
 use splitbrain_sim::protocol::NodeId;
 use splitbrain_sim::time::Time;
 
-use crate::features::edits::update::{edit_and_grow, leave_text, play_out, refuse, take};
+use crate::features::edits::update::{at_fixed_times, edit_and_grow, play_out, refuse, take};
 use crate::features::faults::numbering::{in_script, keeping_twins, named_now, script_cluster};
 use crate::features::faults::offer::next_request;
 use crate::features::faults::timing::{edit_time, end_of_preloading};
-use crate::features::faults::{strings as words, unsent};
+use crate::features::faults::{idle, strings as words, unsent};
 use crate::features::selection::in_flight;
 use crate::features::{dialogs, playback};
 use crate::state::faults::FaultMsg;
@@ -33,10 +33,7 @@ pub fn update(model: &mut Model, msg: FaultMsg) -> Vec<Cmd> {
         }
         FaultMsg::AllHealed => inject(model, Fault::HealEverything),
         FaultMsg::FaultSentByHost { fault } => {
-            let cmds = edit_and_grow(model, |scenario| insert(scenario, fault));
-            // As a step it could move later faults, which its caller does not expect.
-            leave_text(model);
-            cmds
+            at_fixed_times(model, |model| edit_and_grow(model, |it| insert(it, fault)))
         }
         FaultMsg::FaultChanged { index, fault } => replace_fault(model, index, vec![fault]),
         FaultMsg::UnsentCrashSet { index, node, at } => set_unsent_crash(model, index, node, at),
@@ -177,10 +174,17 @@ fn inject_all(model: &mut Model, faults: Vec<Fault>) -> Vec<Cmd> {
     inject_timed(model, faults)
 }
 
-/// Adds faults in one edit, each at its own time.
+/// Adds faults in one edit, each at its own time. Those without effect are left out.
 pub fn inject_timed(model: &mut Model, faults: Vec<TimedFault>) -> Vec<Cmd> {
     let Some(run) = model.run() else { return Vec::new() };
-    let faults: Vec<TimedFault> = faults.into_iter().map(|timed| in_script(run, timed)).collect();
+    let effective = idle::effective(run, &faults);
+    if let (None, Some(last)) = (effective.first(), faults.last()) {
+        let why = idle::refusal(run, last);
+        model.close_menu();
+        return refuse(model, why);
+    }
+
+    let faults = Vec::from_iter(effective.into_iter().map(|timed| in_script(run, timed)));
     let selected = model.selection.current;
     let is_sent = in_flight::selected(model).is_some();
     let mut cmds =
@@ -246,6 +250,7 @@ pub fn move_across_partition(model: &mut Model, node: NodeId) -> Vec<Cmd> {
         .collected
         .clone()
         .filter(|(at, side)| latest == Some(&partition(*at, side)) && now <= *at + 1);
+    let is_open = open.is_some();
     let (at, mut side) = open.unwrap_or((now, Vec::new()));
     let replaced = partition(at, &side);
 
@@ -253,8 +258,18 @@ pub fn move_across_partition(model: &mut Model, node: NodeId) -> Vec<Cmd> {
         Ok(position) => drop(side.remove(position)),
         Err(position) => side.insert(position, node),
     }
-    let divides = (1..run.cluster.nodes.len()).contains(&side.len());
     let new = partition(at, &side);
+
+    // The partition that is being changed does not count among the cuts that are there already.
+    let own = TimedFault { at, fault: Fault::Partition { side: side.clone() } };
+    let before = idle::events_before(run, at).map(|it| it.saturating_sub(is_open.into()));
+    let is_idle = |applied| run.player.borrow().simulation().would_be_idle(&own.fault, applied);
+    let divides =
+        (1..run.cluster.nodes.len()).contains(&side.len()) && !before.is_some_and(is_idle);
+    if !divides && !is_open {
+        let why = idle::refusal(run, &own);
+        return refuse(model, why);
+    }
 
     if at < run.playhead.time {
         playback::update::seek(model, at);

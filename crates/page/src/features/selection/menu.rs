@@ -11,7 +11,7 @@ use yew::prelude::*;
 
 use crate::features::edits::rename::RENAME_ACT;
 use crate::features::faults::timing::is_in_flight;
-use crate::features::faults::{lookup, offer, unsent};
+use crate::features::faults::{idle, lookup, offer, unsent};
 use crate::features::ring::strings::{JOIN, LEAVE};
 use crate::features::ring::{self, ring_tools};
 use crate::features::selection::{last_change, strings as words};
@@ -76,6 +76,7 @@ struct MenuProps {
     /// All items of a node, including those that the stage has no room for.
     items: Vec<String>,
     subject: Subject,
+    acts: Vec<Act>,
     at: Option<Point>,
 }
 
@@ -111,7 +112,25 @@ fn props(context: &RenderContext) -> Option<MenuProps> {
         }
         Menu::Actions { .. } | Menu::Faults(_) => return None,
     };
-    Some(MenuProps { ui: ui.clone(), title: title.into(), items, subject, at })
+
+    let mut acts = acts(&subject);
+    acts.retain(|(_, msg)| match msg {
+        Msg::Fault(FaultMsg::FaultInjected { fault }) => !idle::is_idle_now(model, fault),
+        _ => true,
+    });
+    Some(MenuProps { ui: ui.clone(), title: title.into(), items, subject, acts, at })
+}
+
+fn acts(subject: &Subject) -> Vec<Act> {
+    match subject {
+        Subject::Node(state) => common_acts(state),
+        Subject::MoreOfNode(state) => other_acts(state),
+        Subject::Crash(node) => vec![
+            act(words::BEFORE_SENDING, FaultMsg::CrashedBeforeSending { node: *node }),
+            act(words::AFTER_SENDING, inject(Fault::Crash { node: *node })),
+        ],
+        Subject::Message { name, in_flight, .. } => message_acts(*name, *in_flight),
+    }
 }
 
 fn node_state(context: &RenderContext, node: NodeId, at: Option<Point>) -> Option<NodeState> {
@@ -150,19 +169,12 @@ fn use_act_menu(props: &MenuProps) -> Html {
             move |_| platform.float(&frame, at),
         );
     }
-    let acts = match &props.subject {
-        Subject::Node(state) => common_acts(state),
-        Subject::MoreOfNode(state) => other_acts(state),
-        Subject::Crash(node) => vec![
-            act(words::BEFORE_SENDING, FaultMsg::CrashedBeforeSending { node: *node }),
-            act(words::AFTER_SENDING, inject(Fault::Crash { node: *node })),
-        ],
-        Subject::Message { name, in_flight, .. } => message_acts(*name, *in_flight),
-    };
-    let items = acts.into_iter().map(|(label, msg)| {
+    let items = props.acts.iter().map(|(label, msg)| {
         html! {
             <li key={label.en.as_str()}>
-                <button type="button" onclick={ui.on_click(msg)}>{ ui.localized(&label) }</button>
+                <button type="button" onclick={ui.on_click(msg.clone())}>
+                    { ui.localized(label) }
+                </button>
             </li>
         }
     });

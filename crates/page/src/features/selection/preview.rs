@@ -22,8 +22,11 @@ pub fn describe(model: &Model, side: usize, target: Target) -> String {
         Target::Arrow(_) | Target::Arrows(_) | Target::Faults(..) => return String::new(),
     };
     let (lang, name) = (model.settings.lang, node_name(&run.cluster, node));
+    let would_be_idle =
+        |fault: &Fault| run.player.borrow().simulation().would_be_idle(fault, moment.applied);
     let act = match click::effect(model, run, node, moment, spot) {
         Effect::Select | Effect::Leave | Effect::Weight => return String::new(),
+        Effect::Inject(fault) if would_be_idle(&fault) => return String::new(),
         Effect::CrashBeforeSending => {
             let kind = unsent::first_kind(run, node, moment);
             return text!(

@@ -9,8 +9,8 @@ use splitbrain_sim::fault::{Fault, MessageName, TimedFault};
 use splitbrain_sim::protocol::NodeId;
 use splitbrain_sim::time::Time;
 
-use crate::features::faults::lookup;
 use crate::features::faults::timing::{is_in_flight, mid_flight};
+use crate::features::faults::{idle, lookup};
 use crate::features::logs;
 use crate::features::selection::click::{self, Effect, Spot};
 use crate::features::selection::{in_flight, last_change, twin};
@@ -277,13 +277,27 @@ fn click_arrow(model: &mut Model, message: u32, at: Option<Point>) -> Vec<Cmd> {
     if !model.selection.tool.is_for_messages() && !opens_fault {
         seek_flight(model, message);
     }
+    // A message that waits at its receiver can be delayed only while it is on its way.
+    let name = model.run().and_then(|run| Some(run.player.borrow().message(message)?.name));
+    let fault = name.and_then(|name| fault_on(name, model.selection.tool));
+    if fault.is_some_and(|it| matches!(it, Fault::Delay { .. }) && idle::is_idle_now(model, &it)) {
+        seek_halfway(model, message);
+    }
     click_message(model, message, at)
 }
 
 /// Moves the playhead to the middle of a message's flight, unless it is in flight already.
 fn seek_flight(model: &mut Model, message: u32) {
     let Some(run) = model.run() else { return };
-    let view = run.player.borrow().message(message).filter(|it| !is_in_flight(it, run.playhead));
+    let view = run.player.borrow().message(message);
+    if view.is_some_and(|it| !is_in_flight(&it, run.playhead)) {
+        seek_halfway(model, message);
+    }
+}
+
+fn seek_halfway(model: &mut Model, message: u32) {
+    let Some(run) = model.run() else { return };
+    let view = run.player.borrow().message(message);
     if let Some(moment) = view.map(|view| mid_flight(run, &view)) {
         playback::update::seek(model, moment.time);
         playback::update::seek_within_instant(model, moment);

@@ -37,7 +37,7 @@ fn crash_after_decision(page: &Page) {
     page.send(SelectionMsg::StepClicked { node: C1, time: DECIDED });
 }
 
-fn notes(page: &Page) -> String {
+pub fn notes(page: &Page) -> String {
     let model = page.model();
     Vec::from_iter(model.story.notes().iter().map(|note| note.text.en.as_str())).join("\n")
 }
@@ -116,7 +116,7 @@ fn a_reader_of_a_link_keeps_its_text_too_but_a_host_does_not_write() {
     let hosted = Page::open(&link);
     let fault = reader.run().scenario.faults[0].clone();
     hosted.send(FaultMsg::FaultSentByHost { fault });
-    assert!(!hosted.link().contains("scenario.text="));
+    assert_eq!(text(&hosted), text(&reader));
 }
 
 #[test]

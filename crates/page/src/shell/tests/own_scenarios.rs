@@ -1,6 +1,6 @@
 //! A reader builds a scenario of several steps, with tools, keys and the timeline.
 
-use splitbrain_sim::fault::Fault;
+use splitbrain_sim::fault::{Fault, TimedFault};
 use splitbrain_sim::protocol::NodeId;
 use splitbrain_sim::request_text::RequestText;
 use splitbrain_sim::time::Time;
@@ -137,9 +137,11 @@ fn keys_pick_a_message_and_delays_add_up() {
 fn a_lane_takes_a_fault_whose_mark_opens_its_row() {
     let page = at_commit_point();
     let time = Time::from_ms(26);
-    page.pick(Tool::Restart);
+    page.pick(Tool::Pause);
     page.send(SelectionMsg::LaneClicked { node: C1, time });
     assert_eq!(page.run().scenario.faults[0].at, time);
+    let fault = TimedFault { at: time, fault: Fault::Restart { node: C1 } };
+    page.send(FaultMsg::FaultChanged { index: 0, fault });
     assert_eq!(note(&page), "The fault “restart C1” has no effect. The node has not crashed.");
     page.send(SelectionMsg::FaultsAsked { menu: FaultMenu::of_instant(time, None) });
     for part in ["of-faults", "value=\"26\"", "Delete", "had no effect"] {

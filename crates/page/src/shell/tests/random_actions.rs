@@ -1,9 +1,11 @@
 //! Properties of any sequence of a reader's actions: nothing panics, an edit keeps what was seen,
-//! Undo restores the run, the link reopens it, and every way back finds what was written.
+//! a new fault has an effect, Undo restores the run, the link reopens it, and every way back finds
+//! what was written.
 
 use splitbrain_base::lang::Lang;
-use splitbrain_presentation::player::EventCategory;
+use splitbrain_presentation::notes::idle_faults::is_idle;
 use splitbrain_search::{Kind, Target, entries};
+use splitbrain_sim::fault::TimedFault;
 use splitbrain_sim::time::Time;
 use splitbrain_testkit::chance::Chance;
 use splitbrain_testkit::slow;
@@ -45,11 +47,28 @@ fn seen(run: &Run) -> Vec<String> {
     events.map(|it| format!("{} {} {:?}", it.time, it.text, it.details)).collect()
 }
 
-/// The number of injected faults up to `time` that found no node or message to act on.
-fn missed(run: &Run, time: Time) -> usize {
-    let player = run.player.borrow();
-    let events = (0..player.events_until(time)).filter_map(|it| player.outline(it));
-    events.filter(|it| it.kind == EventCategory::Missed).count()
+/// The faults of `after` that have no effect, and that `before` does not have.
+fn new_idle_faults(before: &Run, after: &Run) -> Vec<TimedFault> {
+    let player = &**after.player.borrow();
+    let (mut old, outcomes) = (before.scenario.faults.clone(), player.fault_outcomes());
+    let mut idle = Vec::new();
+    for (index, outcome) in outcomes.iter().enumerate() {
+        let timed = TimedFault { at: outcome.at, fault: outcome.fault.clone() };
+        match old.iter().position(|it| *it == timed) {
+            Some(known) => _ = old.remove(known),
+            None if is_idle(player, &outcomes, index) => idle.push(timed),
+            None => {}
+        }
+    }
+    idle
+}
+
+/// Sends a click that moves the playhead, and checks its faults.
+fn click(page: &Page, msg: SelectionMsg) {
+    let before = page.run();
+    page.send(msg.clone());
+    assert_eq!(new_idle_faults(&before, &page.run()), [], "{msg:?} gives {}", page.link());
+    page.send(NoticeMsg::ProblemClosed);
 }
 
 /// Sends an edit at the playhead, and checks it.
@@ -57,9 +76,7 @@ fn edit(page: &Page, msg: impl Into<Msg>) {
     let msg = msg.into();
     let (before, was_held) = (page.run(), page.model().playback.is_held);
     let (mut shown, edits) = (seen(&before), page.model().edits.undo.len());
-    // An edit may land in the next microsecond, behind faults that are there already.
-    let latest = before.playhead.time + 1;
-    let (hash, missed_before) = (page.model().trace_hash(), missed(&before, latest));
+    let hash = page.model().trace_hash();
     let partition = page.model().selection.collected.clone();
     page.send(msg.clone());
     if page.model().edits.undo.len() == edits {
@@ -77,8 +94,8 @@ fn edit(page: &Page, msg: impl Into<Msg>) {
     let context = format!("{msg:?} at {:?} gives {}", before.playhead, page.link());
     assert_eq!(seen(&after).get(..shown.len()), Some(&shown[..]), "{context}");
     assert!(!(was_held && page.model().playback.playing), "{context}");
+    assert_eq!(new_idle_faults(&before, &after), [], "{context}");
     if let Msg::Selection(SelectionMsg::MessageClicked { .. }) = msg {
-        assert_eq!(missed(&after, latest), missed_before, "{context}");
         assert_ne!(page.model().trace_hash(), hash, "{context}");
     }
     page.send(EditMsg::Undone);
@@ -117,12 +134,16 @@ pub fn act(page: &Page, chance: &mut Chance) {
         8 => edit(page, FaultMsg::AllHealed),
         9 | 10 => {
             page.pick(tool);
-            page.send(match tool.is_for_messages() {
-                true => {
-                    SelectionMsg::ArrowClicked { message: chance.between(0, 29) as u32, at: None }
-                }
-                false => SelectionMsg::LaneClicked { node, time },
-            });
+            click(
+                page,
+                match tool.is_for_messages() {
+                    true => SelectionMsg::ArrowClicked {
+                        message: chance.between(0, 29) as u32,
+                        at: None,
+                    },
+                    false => SelectionMsg::LaneClicked { node, time },
+                },
+            );
         }
         11 | 12 => page.send(PlaybackMsg::Stepped { events: chance.between(0, 15) as i32 - 4 }),
         13 => page.send(PlaybackMsg::SoughtTo { time }),
@@ -258,6 +279,18 @@ mod thorough {
         assert!(sandboxes.len() >= 20);
         for (sandbox, index) in sandboxes.into_iter().zip(0..) {
             slow::seeds(1).for_each(|seed| visit(sandbox, seed * 100 + index));
+        }
+    }
+
+    /// Messages wait at paused and slow nodes, arrive together, or take no time.
+    #[test]
+    fn random_actions_where_faults_are_apt_to_miss() {
+        for link in ["paxos?f=0p2.0p3.200g2", "commit?net=f10000&f=0p1", "paxos?net=u0-0"] {
+            for seed in slow::seeds(2) {
+                let (page, mut chance) = (Page::open(link), Chance::new(seed));
+                page.send(PlaybackMsg::Stepped { events: 14 });
+                (0..ACTIONS).for_each(|_| act(&page, &mut chance));
+            }
         }
     }
 

@@ -7,7 +7,8 @@ use splitbrain_draw::spacetime::FaultMark;
 use splitbrain_presentation::events::diagram::hideable::{Hideable, HideableSet};
 use splitbrain_presentation::events::diagram::overview::Overview;
 use splitbrain_presentation::notes::dead_end::DeadEnd;
-use splitbrain_presentation::player::{FaultOutcome, Moment};
+use splitbrain_presentation::notes::idle_faults::is_idle;
+use splitbrain_presentation::player::{FaultOutcome, Moment, Player};
 use splitbrain_scenario::fault_table::FaultParts;
 use splitbrain_sim::fault::TimedFault;
 
@@ -68,13 +69,7 @@ impl DerivedState {
         let (player, lang) = (run.player.borrow(), model.settings.lang);
         self.fault_effects = Rc::new(fault_effects(model, run, &player.fault_outcomes()));
 
-        let label = |timed: &TimedFault| {
-            let name = FaultParts::of(&timed.fault).message()?;
-            let at = Moment { applied: player.events_until(timed.at), time: timed.at };
-            let id = player.find_message(name, at)?;
-            player.message(id).map(|message| message.label)
-        };
-        let labels = run.edited().faults.iter().map(label).collect();
+        let labels = run.edited().faults.iter().map(|timed| label_of(&**player, timed)).collect();
         self.fault_labels = Rc::new(labels);
 
         let words = |(index, timed): (usize, &TimedFault)| {
@@ -136,23 +131,30 @@ impl DerivedState {
     }
 }
 
+/// The label of the message that a fault names, if the run has that message.
+pub fn label_of(player: &dyn Player, timed: &TimedFault) -> Option<String> {
+    let name = FaultParts::of(&timed.fault).message()?;
+    let at = Moment { applied: player.events_until(timed.at), time: timed.at };
+    Some(player.message(player.find_message(name, at)?)?.label)
+}
+
 /// The effect of each fault of the script. The list is shorter than the script while the run is not
 /// simulated that far.
 fn fault_effects(model: &Model, run: &Run, outcomes: &[FaultOutcome]) -> Vec<FaultEffect> {
     let is_first_side = model.runs.first().is_some_and(|it| Rc::ptr_eq(&it.player, &run.player));
-    let mut remaining = outcomes.iter();
+    let mut remaining = outcomes.iter().enumerate();
     let effect = |index: usize| {
         if run.script_mapping.faults_left_out.contains(&index) {
             return Some(FaultEffect::NotOnThisSide);
         }
-        let outcome = remaining.next()?;
+        let (position, outcome) = remaining.next()?;
         let hit = run.kind_hit_by(outcome);
         Some(match model.edits.kind_aimed_at(outcome) {
             Some(meant) if is_first_side && Some(meant) != hit => {
                 FaultEffect::Displaced { meant, hit }
             }
-            _ if outcome.event.is_some() => FaultEffect::Applied,
-            _ => FaultEffect::NoEffect,
+            _ if is_idle(&**run.player.borrow(), outcomes, position) => FaultEffect::NoEffect,
+            _ => FaultEffect::Applied,
         })
     };
     (0..run.edited().faults.len()).map_while(effect).collect()
