@@ -6,7 +6,7 @@ use splitbrain_scenario::text;
 use splitbrain_scenario::text::{Awaited, ParsedStep, StepKind, Verb, Word};
 
 use crate::resolved::Start;
-use crate::resolver::{Resolver, state_named};
+use crate::resolver::{Resolver, is_election, state_named};
 
 /// A sentence on what to put before the last step, which has failed. Only steps that were tried,
 /// and let that wait succeed, are advised.
@@ -21,6 +21,7 @@ pub(crate) fn advice(start: &Start, steps: &[ParsedStep]) -> Option<LocalizedTex
     let mut ways = failed.ways_to_lead(name).into_iter();
     let way = ways.find(|way| succeeds(start, before, way, wait))?;
 
+    let name = failed.name_of(name)?;
     let lines = LocalizedText::new(way.join("” and “"), way.join("”和“"));
     if before.last().is_some_and(|step| way == [step.source.text]) {
         return Some(localized!(
@@ -40,7 +41,8 @@ pub(crate) fn advice(start: &Start, steps: &[ParsedStep]) -> Option<LocalizedTex
 pub fn awaited_leader<'a>(awaited: &Awaited<'a>) -> Option<Word<'a>> {
     let [name] = awaited.nodes[..] else { return None };
     let state = awaited.what.and_then(state_named);
-    let is_state = state.is_some_and(|state| state == ["leader"] || state == ["primary"]);
+    let is_state = state
+        .is_some_and(|state| state == ["leader"] || state == ["primary"] || is_election(&state));
     (awaited.verb == Verb::Leads || is_state).then_some(name)
 }
 

@@ -19,13 +19,14 @@ mod print;
 mod requests;
 mod resolved;
 mod resolver;
+mod rules;
 mod setting_hints;
 mod titles;
 mod verbs;
 mod vocabulary;
 mod writer_names;
 
-pub use crate::amend::amend;
+pub use crate::amend::{amend, amend_at_fixed_times, with_script};
 pub use crate::base::{Source, absent, base};
 pub use crate::examples::{EXAMPLES, Example};
 pub use crate::input::Input;

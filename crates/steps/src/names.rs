@@ -1,13 +1,14 @@
 //! Looks up the names in a step: nodes, roles and messages.
 
-use splitbrain_base::lang::Lang;
+use splitbrain_base::lang::{Lang, LocalizedText};
 use splitbrain_base::localized;
 use splitbrain_presentation::cluster::cluster_info::ClusterInfo;
 use splitbrain_presentation::cluster::leader::{leader, term_led};
 use splitbrain_presentation::dyn_protocol::DynProtocol;
 use splitbrain_presentation::naming::Naming;
 use splitbrain_presentation::protocol_view::ProtocolView;
-use splitbrain_scenario::text::{Diagnostic, FINAL_MARKS, Word, as_sentence, words};
+use splitbrain_presentation::text::writer_names::with_names_of;
+use splitbrain_scenario::text::{Diagnostic, FINAL_MARKS, Word, as_sentence, most_like, words};
 use splitbrain_scenario::validate::ScenarioError;
 use splitbrain_scenario::writer_names::WriterNames;
 use splitbrain_sim::protocol::{NodeId, Protocol};
@@ -72,7 +73,24 @@ pub struct Nodes<'a> {
 }
 
 impl Nodes<'_> {
+    /// What a sentence calls a node: the writer's name, or else its id.
     pub fn name(&self, node: NodeId) -> String {
+        let id = self.id(node);
+        self.names.of_node(&id).unwrap_or(id)
+    }
+
+    /// What a step calls it.
+    pub fn word(&self, node: NodeId) -> String {
+        word_for(self.id(node), self.names)
+    }
+
+    /// One of our sentences, with the writer's names.
+    pub fn named(&self, text: &LocalizedText) -> LocalizedText {
+        let [en, zh] = [&text.en, &text.zh].map(|it| with_names_of(it, self.cluster, self.names));
+        LocalizedText::new(en, zh)
+    }
+
+    pub fn id(&self, node: NodeId) -> String {
         let original = self.world.original(node);
         let name = self.protocol.name(original);
         if original == node { name } else { twin_name(&name) }
@@ -102,7 +120,7 @@ impl Nodes<'_> {
 
     /// Looks up a list, in which each `follower` is another one.
     pub fn find(&self, list: &[Word]) -> Result<Vec<NodeId>, Diagnostic> {
-        let twins = Vec::from_iter(self.world.twins().iter().map(|twin| self.name(twin.id)));
+        let twins = Vec::from_iter(self.world.twins().iter().map(|twin| self.id(twin.id)));
         let ids = self.cluster.nodes.iter().map(|node| &node.name).chain(&twins);
         let ids: Vec<&str> = ids.map(String::as_str).collect();
         let given = Vec::from_iter(ids.iter().map(|id| self.names.of_node(id).unwrap_or_default()));
@@ -127,7 +145,7 @@ impl Nodes<'_> {
         for (word, &node) in list.iter().zip(found) {
             let role = match word {
                 // A script may give a node such a name.
-                _ if word.text.eq_ignore_ascii_case(&self.name(node)) => continue,
+                _ if word.text.eq_ignore_ascii_case(&self.id(node)) => continue,
                 _ if word.is("leader") => Role::Leader,
                 _ if word.is("follower") => Role::Follower,
                 _ => continue,
@@ -189,23 +207,40 @@ fn node_called(word: &str, ids: &[&str], given: &[&str]) -> Option<NodeId> {
     index.map(|index| NodeId(index as u16))
 }
 
+/// The word with which a step names a node: the writer's name if that is one word, or else the id.
+pub fn word_for(id: String, names: &WriterNames) -> String {
+    names.of_node(&id).filter(|name| is_one_word(name)).unwrap_or(id)
+}
+
+pub fn is_one_word(name: &str) -> bool {
+    words(name).count() == 1
+}
+
+/// The sentence for a step that uses a name of several words.
+pub fn write_id(id: &str, name: &str) -> LocalizedText {
+    localized!(
+        "Steps take only names of one word, so write “{id}” for “{name}”.",
+        "步骤只接受一个词的名称，请把“{name}”写成“{id}”。"
+    )
+}
+
 fn unknown_node(word: &Word, ids: &[&str], given: &[&str]) -> Diagnostic {
     let error = word.error(localized!("There is no node “{word}”.", "没有“{word}”这个节点。"));
-    if let Some(index) = given.iter().position(|name| begins_with(name, word.text)) {
-        let (id, name) = (ids[index], given[index]);
-        return error.and(localized!(
-            "Steps take only names of one word, so write “{id}” for “{name}”.",
-            "步骤只接受一个词的名称，请把“{name}”写成“{id}”。"
-        ));
+    let has_word = |name: &&str| words(name).any(|it| bare_word(it) == bare_word(word.text));
+    if let Some(index) = given.iter().position(has_word) {
+        return error.and(write_id(ids[index], given[index]));
     }
 
     let role = error.clone().among(word.text, &["leader", "follower"]);
     if role.replacement.is_some() {
         return role;
     }
-    let mut known = ids.to_vec();
-    known.extend(given.iter().filter(|name| words(name).count() == 1));
-    error.among(word.text, &known)
+    let pairs = ids.iter().zip(given);
+    let known = Vec::from_iter(pairs.map(|(id, name)| if is_one_word(name) { *name } else { *id }));
+    match most_like(word.text, &[ids, &known].concat()) {
+        Some(meant) => error.suggesting(meant),
+        None => error.listing(&known),
+    }
 }
 
 /// The messages that some words name.

@@ -25,8 +25,17 @@ use crate::resolver::just_sent;
 pub struct Phrase {
     pub inputs: Vec<Input>,
     pub line: String,
+    /// The same step with the event that it waits for, which may then need no time.
+    pub waiting_line: Option<String>,
     /// Whether its fault finds nothing to act on, which is an error in a text.
     pub is_idle: bool,
+}
+
+impl Phrase {
+    /// The step of a request or a note.
+    pub fn plain(input: Input, line: String) -> Phrase {
+        Phrase { inputs: vec![input], line, waiting_line: None, is_idle: false }
+    }
 }
 
 /// The steps for the requests and then the faults, as the first side sees them. What only another
@@ -40,7 +49,7 @@ pub fn phrases(whole: &ValidScenario) -> Result<Vec<Phrase>, ScenarioError> {
     let mut phrases = Vec::new();
     for it in &part.scenario.requests {
         let line = format!("{}: {}", setup.name(it.node), requests.write(it.node, it.word));
-        phrases.push(Phrase { inputs: vec![Input::Request(it.clone())], line, is_idle: false });
+        phrases.push(Phrase::plain(Input::Request(it.clone()), line));
     }
 
     let mut sim = unhashed_simulation(&setup);
@@ -53,15 +62,20 @@ pub fn phrases(whole: &ValidScenario) -> Result<Vec<Phrase>, ScenarioError> {
         {
             sim.step(&setup);
         }
-        let (line, count) = match crash_before_sending(&sim, &setup.faults[index..]) {
-            Some((node, count)) => (format!("crash {} before it sends", setup.name(node)), count),
+        let message = FaultParts::of(&timed.fault).message();
+        let name_of = |kind: usize| Some(cluster.message_kinds.get(kind)?.name);
+        let (line, waiting_line, count) = match crash_before_sending(&sim, &setup.faults[index..]) {
+            Some((node, count)) => {
+                let line = format!("crash {} before it sends", setup.name(node));
+                let kind = message.and_then(|it| name_of(kind_of(&sim, &setup, it)?));
+                let waiting_line = kind.map(|kind| format!("{line} {kind}"));
+                (line, waiting_line, count)
+            }
             None => {
-                let message = FaultParts::of(&timed.fault).message();
                 let fresh =
                     message.filter(|it| named.insert(*it) && whole.compared_with.is_empty());
-                let kind = fresh.and_then(|message| kind_if_oldest(&sim, &setup, message));
-                let kind = kind.and_then(|kind| cluster.message_kinds.get(kind)).map(|it| it.name);
-                (phrase(timed, kind, &sim, &setup), 1)
+                let kind = fresh.and_then(|it| name_of(kind_if_oldest(&sim, &setup, it)?));
+                (phrase(timed, kind, &sim, &setup), None, 1)
             }
         };
         let positions = &part.mapping.faults[index..index + count];
@@ -74,7 +88,7 @@ pub fn phrases(whole: &ValidScenario) -> Result<Vec<Phrase>, ScenarioError> {
         {
             is_idle |= matches!(event.kind, EventKind::Missed);
         }
-        phrases.push(Phrase { inputs, line, is_idle });
+        phrases.push(Phrase { inputs, line, waiting_line, is_idle });
     }
     Ok(phrases)
 }
@@ -90,6 +104,17 @@ fn crash_before_sending(
     let all = drops.chain([Fault::Crash { node }]).map(|fault| TimedFault { at, fault });
     let all = Vec::from_iter(all);
     faults.starts_with(&all).then_some((node, all.len()))
+}
+
+/// The kind of a message in flight.
+fn kind_of(
+    sim: &Simulation<DynProtocol>,
+    setup: &SimulationConfig<DynProtocol>,
+    name: MessageName,
+) -> Option<usize> {
+    let id = sim.find_in_flight(name)?;
+    let (_, flight) = sim.flights().find(|(it, _)| *it == id)?;
+    Some(setup.protocol.message_kind(&flight.envelope.message).into())
 }
 
 /// The kind of a message in flight, if no older one of that kind is on its link.

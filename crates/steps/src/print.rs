@@ -1,6 +1,6 @@
 //! Prints a scenario as a text that gives the same run.
 
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 
 use splitbrain_base::lang::{Lang, LocalizedText};
 use splitbrain_catalog as catalog;
@@ -59,6 +59,8 @@ struct Printer<'a> {
     /// The inputs that stand in the first line as in a link, because a step that does nothing is an
     /// error.
     in_header: BTreeSet<Group>,
+    /// The first step of a group in a form that waits for its event, and so suits other seeds too.
+    waiting_lines: BTreeMap<Group, String>,
 }
 
 /// Prints a scenario with its title and notes in `lang`. A user's script is called `script_file`,
@@ -80,6 +82,7 @@ pub fn print(
         lines: Vec::new(),
         lines_of_inputs: Vec::new(),
         in_header: BTreeSet::new(),
+        waiting_lines: BTreeMap::new(),
     };
     printer.add_inputs()?;
     printer.lines.sort_by_key(|(group, _)| *group);
@@ -90,9 +93,11 @@ pub fn print(
         let (text, groups) = printer.text()?;
         match printer.read_back(&text, &groups) {
             ReadBack::Same => return Ok(printer.with_answers(text)),
-            ReadBack::Differs(group) => printer.in_header.insert(group),
+            // A step may have stopped at an earlier event of its kind.
+            _ if !printer.waiting_lines.is_empty() => printer.waiting_lines.clear(),
+            ReadBack::Differs(group) => _ = printer.in_header.insert(group),
             ReadBack::Fails => break,
-        };
+        }
     }
     printer.move_inputs_to_header();
     Ok(printer.text()?.0)
@@ -231,12 +236,15 @@ impl Printer<'_> {
         let requests = part.mapping.requests_left_out.iter().map(|at| whole.requests[*at].at);
         self.in_header.extend(faults.map(|at| (at, Kind::Fault)));
         self.in_header.extend(requests.map(|at| (at, Kind::Request)));
-        for Phrase { inputs, line, is_idle } in phrases(whole)? {
+        for Phrase { inputs, line, waiting_line, is_idle } in phrases(whole)? {
             let kind = if let Input::Request(_) = inputs[0] { Kind::Request } else { Kind::Fault };
             let group = (inputs[0].time(), kind);
             let earlier = self.lines.iter().filter(|it| it.0 == group).count();
             self.lines_of_inputs.extend(inputs.iter().map(|_| (group, earlier)));
             self.lines.push((group, line));
+            if let (0, Some(line)) = (earlier, waiting_line) {
+                self.waiting_lines.insert(group, line);
+            }
             if is_idle {
                 self.in_header.insert(group);
             }
@@ -262,6 +270,10 @@ impl Printer<'_> {
         for (group, line) in self.lines.iter().filter(|(group, _)| !in_header.contains(group)) {
             if group.0 > now {
                 now = group.0;
+                if let Some(waiting) = self.waiting_lines.get(group) {
+                    lines.push((waiting.clone(), Some(*group)));
+                    continue;
+                }
                 lines.push((format!("at {now}ms"), Some(*group)));
             }
             lines.push((line.clone(), Some(*group)));

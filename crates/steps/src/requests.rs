@@ -7,13 +7,14 @@ use splitbrain_presentation::dyn_protocol::DynProtocol;
 use splitbrain_presentation::protocol_view::ProtocolView;
 use splitbrain_presentation::request_form::{Entry, RequestForm};
 use splitbrain_presentation::script::requests::FormsByNode;
+use splitbrain_presentation::text::writer_names::with_names_of;
 use splitbrain_protocols::request_phrases::REQUEST_PHRASES;
 use splitbrain_scenario::text::{Diagnostic, Word, keywords, most_like, words};
 use splitbrain_scenario::writer_names::WriterNames;
 use splitbrain_sim::protocol::{NodeId, Protocol};
 use splitbrain_sim::request_text::{RequestText, WORD_LEN_MAX};
 
-use crate::names::begins_with;
+use crate::names::{begins_with, word_for};
 
 /// Verbs that no phrase of the table begins with, and that nobody means as a value.
 const OTHER_VERBS: [&str; 6] = ["timeout", "join", "leave", "unlock", "get", "put"];
@@ -61,6 +62,11 @@ impl<'a> Requests<'a> {
         forms.filter_map(|form| Some(self.write(node, self.example(node, form)?))).collect()
     }
 
+    /// The same with a writer's names.
+    pub fn named_examples(&self, node: NodeId, names: &WriterNames) -> Vec<String> {
+        self.examples(node).iter().map(|it| with_names_of(it, self.cluster, names)).collect()
+    }
+
     fn example(&self, node: NodeId, form: &RequestForm) -> Option<RequestText> {
         let entries = form.fields.iter().map(|field| match &field.entry {
             Entry::Choice(choices) => choices.last().map(|it| it.0.clone()).unwrap_or_default(),
@@ -72,7 +78,7 @@ impl<'a> Requests<'a> {
     }
 
     /// A sentence for each field of the form that `phrase` begins like, with the values it allows.
-    fn allowed(&self, node: NodeId, phrase: &str) -> Vec<LocalizedText> {
+    fn allowed(&self, node: NodeId, phrase: &str, names: &WriterNames) -> Vec<LocalizedText> {
         let verb = words(phrase).next().map(str::to_ascii_lowercase);
         let mut forms = self.forms.of(self.cluster, node).iter();
         let Some(form) = forms.find(|it| words(&self.phrase(it)).next() == verb.as_deref()) else {
@@ -91,8 +97,10 @@ impl<'a> Requests<'a> {
                     if ('a'..='z').all(|letter| takes(&letter.to_string())) {
                         localized!("one letter", "一个字母")
                     } else {
-                        let names = Vec::from_iter(choices.iter().map(|(_, name)| &*name.en));
-                        LocalizedText::new(names.join(", "), names.join("、"))
+                        let named =
+                            choices.iter().map(|(_, it)| names.get(&it.en).unwrap_or(&it.en));
+                        let named = Vec::from_iter(named);
+                        LocalizedText::new(named.join(", "), named.join("、"))
                     }
                 }
             };
@@ -128,12 +136,18 @@ impl<'a> Requests<'a> {
     }
 
     /// Warns of a single word that is read as a value, but may be meant as a verb: `P1: crashes`.
-    pub fn doubt(&self, node: NodeId, phrase: Word, word: RequestText) -> Option<Diagnostic> {
+    pub fn doubt(
+        &self,
+        node: NodeId,
+        phrase: Word,
+        word: RequestText,
+        names: &WriterNames,
+    ) -> Option<Diagnostic> {
         let mut offers = self.forms.of(self.cluster, node).iter().flat_map(|form| &form.offers);
         if words(phrase.text).count() > 1 || offers.any(|offer| *offer == word.as_str()) {
             return None;
         }
-        let (name, request) = (self.protocol.name(node), self.write(node, word));
+        let (name, request) = (word_for(self.protocol.name(node), names), self.write(node, word));
         let is_value = self.takes_any_word(node) && request != word.as_str();
         if !is_value && !FAULT_VERBS.contains(&word.as_str()) {
             return None;
@@ -221,19 +235,23 @@ impl<'a> Requests<'a> {
         word: Option<RequestText>,
         names: &WriterNames,
     ) -> Diagnostic {
-        let name = self.protocol.name(node);
+        let name_of = |node| {
+            let id = self.protocol.name(node);
+            names.of_node(&id).unwrap_or(id)
+        };
+        let name = name_of(node);
         let error = phrase.error(localized!(
             "{name} has no request “{phrase}”.",
             "{name} 没有“{phrase}”这个请求。"
         ));
-        let examples = self.examples(node);
+        let examples = self.named_examples(node, names);
 
         let takes = |id: &&NodeId| match word {
             Some(word) => self.takes(**id, word),
             None => examples.is_empty(),
         };
         if let Some(other) = self.cluster.askable.iter().find(takes) {
-            let other = self.protocol.name(*other);
+            let other = name_of(*other);
             return error.and(localized!("Send it to {other}.", "请把它发给 {other}。"));
         }
         if let Some(meant) = self.respelled(node, phrase, names) {
@@ -250,7 +268,7 @@ impl<'a> Requests<'a> {
             )),
         };
 
-        let error = self.allowed(node, phrase.text).into_iter().fold(error, Diagnostic::and);
+        let error = self.allowed(node, phrase.text, names).into_iter().fold(error, Diagnostic::and);
         match words(phrase.text).all(|it| RequestText::new(&it.to_ascii_lowercase()).is_some()) {
             true => error,
             false => error.and(localized!(

@@ -22,7 +22,7 @@ use crate::input::Input;
 use crate::names::{Casting, invalid};
 use crate::resolver::Resolver;
 use crate::writer_names::declared;
-use crate::{leading, predictions};
+use crate::{leading, predictions, rules};
 
 #[derive(Clone, Debug, PartialEq)]
 pub struct Resolved {
@@ -120,8 +120,9 @@ pub fn resolve(source: Source) -> Result<Resolved, Box<Failure>> {
         (Ok(before), Some(error)) => Err(Box::new(Failure { error, before: Some(before) })),
         (Err(mut error), _) => {
             let count = steps.partition_point(|step| step.source.line < error.line);
-            if let Some(advice) = steps.get(..=count).and_then(|it| leading::advice(&start, it)) {
-                error = error.and(advice);
+            if let Some(failed) = steps.get(..=count) {
+                let advice = rules::advice(source, &start, failed).into_iter();
+                error = advice.chain(leading::advice(&start, failed)).fold(error, Diagnostic::and);
             }
             let is_filter =
                 steps.get(count).is_some_and(|it| matches!(it.kind, StepKind::Filter(_)));
@@ -148,7 +149,11 @@ pub(crate) fn start(source: Source<'_>) -> Result<Start<'_>, Diagnostic> {
 }
 
 /// Resolves the steps. Unless they are the whole text, a later one might give a filter its message.
-fn follow(start: &Start, steps: &[ParsedStep], is_whole: bool) -> Result<Resolved, Diagnostic> {
+pub(crate) fn follow(
+    start: &Start,
+    steps: &[ParsedStep],
+    is_whole: bool,
+) -> Result<Resolved, Diagnostic> {
     let mut resolver = Resolver::new(&start.scenario, steps, start.name)?;
     let (predictions, mut doubts) = predictions::find(steps);
     let mut timed = Vec::new();

@@ -1,6 +1,7 @@
 //! Writes an edit of a run into the text of that run. The lines that the edit does not concern
 //! stay as they are, and in their order.
 
+mod fixed_times;
 mod header;
 mod heading;
 mod names;
@@ -11,6 +12,8 @@ use splitbrain_scenario::text::{Action, StepKind};
 use splitbrain_scenario::validate::ValidScenario;
 use splitbrain_sim::time::Time;
 
+pub use self::fixed_times::amend_at_fixed_times;
+pub use self::header::with_script;
 use crate::base::Source;
 use crate::input::{Input, without};
 use crate::phrases::{Phrase, phrases};
@@ -23,7 +26,12 @@ struct Lines<'a> {
     script: Option<&'a str>,
 }
 
-impl Lines<'_> {
+impl<'a> Lines<'a> {
+    fn of(source: Source<'a>) -> Lines<'a> {
+        let text = source.text.replace("\r\n", "\n").replace('\r', "\n");
+        Lines { lines: text.split('\n').map(String::from).collect(), script: source.script }
+    }
+
     fn text(&self) -> String {
         self.lines.join("\n")
     }
@@ -39,11 +47,10 @@ impl Lines<'_> {
 
 /// The text of the run `before`, with the edit that has made `after` of that run: a setting in its
 /// first line, its title, summary and names, and a step for each fault, request or note. `None` if
-/// the edit is one of a script.
+/// the edit is one of a script, which [`with_script`] follows.
 pub fn amend(source: Source, before: &ValidScenario, after: &ValidScenario) -> Option<String> {
-    let text = source.text.replace("\r\n", "\n").replace('\r', "\n");
-    let mut lines =
-        Lines { lines: text.split('\n').map(String::from).collect(), script: source.script };
+    let mut lines = Lines::of(source);
+    let text = lines.text();
 
     let (old, new) = (Input::all_of(before), Input::all_of(after));
     let (removed, mut added) = (without(&old, &new), without(&new, &old));
@@ -114,11 +121,7 @@ fn steps_for(
     let mut all = phrases(after).ok()?;
     for input in &added {
         if let Input::Note(_, text) = input {
-            all.push(Phrase {
-                inputs: vec![input.clone()],
-                line: format!("note {text}"),
-                is_idle: false,
-            });
+            all.push(Phrase::plain(input.clone(), format!("note {text}")));
         }
     }
     let mut steps: Vec<Phrase> = Vec::new();

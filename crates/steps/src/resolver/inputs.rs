@@ -31,11 +31,12 @@ impl<'a> Resolver<'a> {
         let node = world.original(named);
         let requests = self.requests();
         let (word, request) = requests.read(node, phrase, &self.scenario.names)?;
-        self.warnings.extend(requests.doubt(node, phrase, word));
+        self.warnings.extend(requests.doubt(node, phrase, word, &self.scenario.names));
         if !world.node(named).is_up() {
+            let crashed = self.nodes().name(named);
             return Err(name.error(localized!(
-                "{name} has crashed, so it takes no request.",
-                "{name} 已崩溃，无法接受请求。"
+                "{crashed} has crashed, so it takes no request.",
+                "{crashed} 已崩溃，无法接受请求。"
             )));
         }
         self.asked.push(Asked { source: self.source, node, state: world.node(node).state.clone() });
@@ -169,17 +170,14 @@ impl<'a> Resolver<'a> {
         Ok(())
     }
 
-    /// Whether the fault sets what is already set, which the simulator does not count as a miss.
+    /// Whether a step sets what is already set, and so is an error. Stored texts may repeat the
+    /// other faults that change nothing, so `check` only warns of those.
     fn changes_nothing(&self, fault: &Fault) -> bool {
-        match *fault {
-            Fault::JumpClock { by_us: 0, .. } | Fault::Delay { by_us: 0, .. } => true,
-            Fault::DriftClock { node, rate_permille } => {
-                self.sim.runtime(node).clock.rate_permille() == rate_permille
-            }
-            Fault::SlowNode { node, step_us } => self.sim.runtime(node).step_us == step_us,
-            Fault::SlowLink { from, to, extra_us: 0 } => !self.sim.is_slow_link((from, to)),
-            _ => false,
-        }
+        let may_repeat = matches!(
+            fault,
+            Fault::HealEverything | Fault::Corrupt { .. } | Fault::SlowLink { extra_us: 1.., .. }
+        );
+        !may_repeat && self.sim.changes_nothing(&self.setup, fault)
     }
 
     fn why_missed(&self, fault: &Fault) -> LocalizedText {

@@ -44,8 +44,7 @@ use splitbrain_sim::time::Time;
 use self::filters::Filters;
 use self::history::History;
 use self::inputs::Asked;
-use self::rules::rules_applied;
-pub use self::states::state_named;
+pub use self::states::{is_election, state_named};
 pub use self::unsent::just_sent;
 use crate::input::Input;
 use crate::names::{Casting, Nodes, invalid};
@@ -258,21 +257,24 @@ impl<'a> Resolver<'a> {
         self.source.error(message)
     }
 
+    /// The run of the steps so far, for as long as a wait would last.
+    fn played(&self) -> Option<Box<dyn Player>> {
+        let scenario = Scenario { until: self.deadline().max(self.now), ..self.scenario.clone() };
+        let mut player = catalog::open(&scenario).ok()?;
+        player.advance(MEMORY_EVENTS_MAX);
+        Some(player)
+    }
+
     /// Adds to an error how the run ends without further steps, and why: that is often its cause.
     fn with_standing(&self, error: Diagnostic) -> Diagnostic {
-        let scenario = Scenario { until: self.deadline().max(self.now), ..self.scenario.clone() };
-        let Ok(mut player) = catalog::open(&scenario) else { return error };
-        player.advance(MEMORY_EVENTS_MAX);
+        let Some(player) = self.played() else { return error };
         let Some(ending) = Ending::of(&*player) else { return error };
-        let error = error.and(localized!("How the run stands: {}", "运行的现状：{}", ending.text));
-        let error = match last_request_explained(&*player) {
+        let ending = self.nodes().named(&ending.text);
+        let error = error.and(localized!("How the run stands: {}", "运行的现状：{}", ending));
+        match last_request_explained(&*player) {
             reasons if reasons.is_empty() => error,
-            reasons => error.and(reasons),
-        };
-
-        // What nodes refuse before anybody has asked for something holds up no request.
-        let Some(first) = scenario.requests.first() else { return error };
-        rules_applied(&*player, first.at).into_iter().fold(error, Diagnostic::and)
+            reasons => error.and(self.nodes().named(&reasons)),
+        }
     }
 
     fn problem(&self, problem: Problem) -> Diagnostic {

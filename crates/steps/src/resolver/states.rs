@@ -12,6 +12,8 @@ use crate::names::{NodePattern, bare_word};
 
 /// What may follow a displayed word, as in "followers", "aborted" and "committed".
 const ENDINGS: [&str; 4] = ["", "s", "ed", "ted"];
+/// The most states that an error lists.
+const LISTED_MAX: usize = 8;
 
 /// The words of the state that a phrase such as `is the leader` names; `None` for another phrase.
 pub fn state_named(phrase: Word) -> Option<Vec<String>> {
@@ -25,6 +27,11 @@ pub fn state_named(phrase: Word) -> Option<Vec<String>> {
     Some(all)
 }
 
+/// Whether the words of a state are `elected`, as in `is elected` or `is elected leader`.
+pub fn is_election(named: &[String]) -> bool {
+    named == ["elected"] || named == ["elected", "leader"] || named == ["elected", "primary"]
+}
+
 impl Resolver<'_> {
     /// Whether a node, or any, is in a state that begins with these words, which may be inflected.
     pub(super) fn is_in_state(&self, pattern: NodePattern, named: &[String]) -> bool {
@@ -36,14 +43,33 @@ impl Resolver<'_> {
             named.len() <= state.len() && state.iter().zip(named).all(agree)
         };
         let nodes = pattern.map_or(0..self.sim.world().existing_count(), |it| it.0..it.0 + 1);
-        nodes.map(NodeId).any(|node| self.states(node).iter().any(is_named))
+        nodes.map(NodeId).any(|node| {
+            self.states(node).iter().any(is_named) || is_election(named) && self.nodes().leads(node)
+        })
     }
 
-    /// The sentence that says what a node is at the end of a wait.
-    pub(super) fn states_in_words(&self, node: NodeId) -> LocalizedText {
-        let (name, states) = (self.nodes().name(node), self.states(node));
+    /// The sentence that says what a node is at the end of a wait, or what the nodes are.
+    pub(super) fn states_in_words(&self, pattern: NodePattern) -> Option<LocalizedText> {
+        let nodes = pattern.map_or(0..self.sim.world().existing_count(), |it| it.0..it.0 + 1);
+        let mut states = Vec::new();
+        for state in nodes.flat_map(|node| self.states(NodeId(node))) {
+            if !states.contains(&state) && states.len() < LISTED_MAX {
+                states.push(state);
+            }
+        }
+        if states.is_empty() {
+            return None;
+        }
+
         let list = LocalizedText::new(states.join("”, “"), states.join("”“"));
-        localized!("In the end {name} is “{}”.", "最后 {name} 的状态是“{}”。", list)
+        Some(match pattern.map(|node| self.nodes().name(node)) {
+            Some(name) => {
+                localized!("In the end {name} is “{}”.", "最后 {name} 的状态是“{}”。", list)
+            }
+            None => {
+                localized!("In the end the nodes show “{}”.", "最后各节点显示的状态有“{}”。", list)
+            }
+        })
     }
 
     /// All that the stage says a node is, in English and in lower case.

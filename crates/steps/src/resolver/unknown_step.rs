@@ -5,6 +5,7 @@ use splitbrain_scenario::text::{self, Diagnostic, StepKind, Word, common_verbs, 
 use splitbrain_sim::protocol::NodeId;
 
 use super::{Resolver, state_named};
+use crate::names::{is_one_word, write_id};
 use crate::verbs;
 
 /// Other words for `crashes`.
@@ -16,6 +17,20 @@ impl Resolver<'_> {
         let is_node = |word: &Word| {
             self.nodes().has(*word) || word.is("leader") || word.is("follower") || word.is("and")
         };
+        if let Some(error) = self.begins_with_long_name(line) {
+            return error;
+        }
+        // The parser takes any line with one word before a colon for a request.
+        if let Some((before, _)) = line.text.split_once([':', '：'])
+            && (is_node(&line.first()) || error.replacement.is_none())
+        {
+            let before = if before.trim().is_empty() { line } else { line.part(before.trim()) };
+            return before.error(localized!(
+                "A request has exactly one node before its colon.",
+                "请求的冒号前必须恰好有一个节点。"
+            ));
+        }
+
         let all = words(line.text).map(|word| line.part(word));
         let first = line.first();
         if !first.is("and")
@@ -28,7 +43,7 @@ impl Resolver<'_> {
         // A misspelt keyword or node, or a request without its node.
         let mut askable = self.cluster.askable.iter().copied();
         let request = askable.find_map(|node| {
-            Some(format!("{}: {}", self.nodes().name(node), self.request_meant(node, line)?))
+            Some(format!("{}: {}", self.nodes().word(node), self.request_meant(node, line)?))
         });
         if let Some(request) = request {
             let lack = localized!("A request begins with its node.", "请求要以节点开头。");
@@ -38,6 +53,16 @@ impl Resolver<'_> {
             return error;
         }
         self.nodes().misspelling(first).unwrap_or_else(|| self.with_example(error, None))
+    }
+
+    /// The error of a line that begins with a writer's name of several words.
+    fn begins_with_long_name(&self, line: Word) -> Option<Diagnostic> {
+        self.cluster.nodes.iter().find_map(|node| {
+            let name = self.scenario.names.get(&node.name).filter(|name| !is_one_word(name))?;
+            let typed = line.text.get(..name.len()).filter(|it| it.eq_ignore_ascii_case(name))?;
+            let error = line.part(typed).error(write_id(&node.name, name));
+            Some(Diagnostic { replacement: Some(node.name.clone()), ..error })
+        })
     }
 
     fn begins_with_nodes(&self, line: Word, nodes: Word, rest: Word) -> Diagnostic {
@@ -86,12 +111,11 @@ impl Resolver<'_> {
     fn with_example(&self, error: Diagnostic, node: Option<NodeId>) -> Diagnostic {
         let requests = self.requests();
         let mut nodes = node.into_iter().chain(self.cluster.askable.iter().copied());
-        let Some((node, phrase)) =
-            nodes.find_map(|node| Some((node, requests.examples(node).into_iter().next()?)))
-        else {
+        let example = |node| requests.named_examples(node, &self.scenario.names).into_iter().next();
+        let Some((node, phrase)) = nodes.find_map(|node| Some((node, example(node)?))) else {
             return error;
         };
-        let name = self.nodes().name(node);
+        let name = self.nodes().word(node);
         error.and(localized!(
             "A request has a colon after its node, as in “{name}: {phrase}”.",
             "请求要在节点后加冒号，例如“{name}: {phrase}”。"

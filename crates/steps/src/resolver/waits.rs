@@ -164,13 +164,21 @@ impl Resolver<'_> {
         state_named(phrase)
     }
 
+    /// The words of the state that is wanted, as they were typed.
+    fn state_wanted<'t>(&self, wanted: &Wanted<'t>) -> Option<Word<'t>> {
+        let phrase = wanted.what?;
+        let count = self.awaited_state(wanted.verb, phrase)?.len();
+        let first = phrase.part(words(phrase.text).nth(words(phrase.text).count() - count)?);
+        Some(phrase.part(&phrase.text[first.span().start - phrase.span().start..]))
+    }
+
     /// Phrases for the events at a time that a wait can name, the most telling first.
     pub fn events_at(&self, time: Time) -> Vec<String> {
         let kind_of = |id: &MessageId| {
             let message = &self.history.messages[*id as usize];
             let kind = usize::from(self.setup.protocol.message_kind(&message.content));
             let kind = self.cluster.message_kinds.get(kind).map_or("message", |kind| kind.name);
-            (kind, self.nodes().name(message.name.from))
+            (kind, self.nodes().id(message.name.from))
         };
         let mut phrases = Vec::new();
         for record in self.history.records.iter().filter(|record| record.at == time) {
@@ -184,12 +192,17 @@ impl Resolver<'_> {
                 RecordKind::Sent(id) => (3, format!("sends {}", kind_of(id).0)),
                 RecordKind::BeganWrite => (4, "writes".to_string()),
             };
-            let phrase = (rank, format!("{} {deed}", self.nodes().name(record.node)));
+            let phrase = (rank, format!("{} {deed}", self.nodes().id(record.node)));
             if !phrases.contains(&phrase) {
                 phrases.insert(phrases.partition_point(|(it, _)| *it <= rank), phrase);
             }
         }
         phrases.into_iter().map(|(_, phrase)| phrase).collect()
+    }
+
+    /// What a sentence calls the node that a word of a step names.
+    pub fn name_of(&self, word: Word) -> Option<String> {
+        Some(self.nodes().name(*self.nodes().find(&[word]).ok()?.first()?))
     }
 
     /// The steps that might make a node lead after a wait has failed, the simplest first.
@@ -199,19 +212,19 @@ impl Resolver<'_> {
         if self.setup.protocol.script().is_some() {
             return Vec::new();
         }
-        let (name, at) = (self.nodes().name(node), self.sim.world().node(node));
+        let (name, at) = (self.nodes().word(node), self.sim.world().node(node));
 
         let requests = self.requests();
         let examples = requests.examples(node);
         let request = examples.iter().find(|it| *it == "timeout").or(examples.first());
         let request = request.map(|request| format!("{name}: {request}"));
         let leader = self.leaders_among(None).pop();
-        let crash = leader.map(|leader| format!("crash {}", self.nodes().name(leader)));
+        let crash = leader.map(|leader| format!("crash {}", self.nodes().word(leader)));
 
         // A monitor promotes the server of its own choice, unless only one is left.
         let role = self.cluster.nodes[node.index()].role;
         let peers = self.cluster.nodes.iter().filter(|it| it.role == role && it.id != node);
-        let peers = Vec::from_iter(peers.map(|it| it.name.as_str())).join(" ");
+        let peers = Vec::from_iter(peers.map(|it| self.nodes().word(it.id))).join(" ");
         let crash_all = Some(format!("crash {peers}"));
 
         let mut repairs = Vec::new();
@@ -321,7 +334,13 @@ impl Resolver<'_> {
             (Verb::Answers, _, Some(what)) => localized!("answers “{}”", "响应“{}”", what),
             (Verb::Answers, ..) => localized!("answers", "响应"),
             (Verb::Writes, ..) => localized!("forces a write", "强制写盘"),
-            (Verb::Other, ..) => localized!("{}", "发生“{}”", message),
+            (Verb::Other, ..) => match self.state_wanted(wanted) {
+                // The node may well be in that state, and call it otherwise.
+                Some(state) => {
+                    localized!("shows the state “{}”", "显示“{}”状态", LocalizedText::same(state))
+                }
+                None => localized!("{}", "发生“{}”", message),
+            },
             (Verb::Leads, ..) => localized!("leads", "成为领导者"),
         };
         match wanted.node.map(|node| self.nodes().name(node)) {
@@ -361,7 +380,10 @@ impl Resolver<'_> {
             RecordKind::Answered(AnswerPhrase { words, .. }) => {
                 localized!("answers “{words}”", "响应了“{words}”")
             }
-            RecordKind::Noted(spelling) => localized!("{spelling}", "发生了“{spelling}”"),
+            RecordKind::Noted(spelling) => {
+                let named = self.nodes().named(&LocalizedText::same(spelling));
+                localized!("{}", "发生了“{}”", named)
+            }
         };
         let (subject, at) = (self.subject(record, wanted), record.at);
         localized!("{} {} at {at} ms.", "{}在 {at} ms {}。", subject, deed)
@@ -403,18 +425,17 @@ impl Resolver<'_> {
     }
 
     fn state_of(&self, wanted: &Wanted) -> Option<LocalizedText> {
-        let (name, node) = (self.nodes().name(wanted.node?), self.sim.world().node(wanted.node?));
+        let states = self.state_wanted(wanted).and_then(|_| self.states_in_words(wanted.node));
+        let Some(id) = wanted.node else { return states };
+        let (name, node) = (self.nodes().name(id), self.sim.world().node(id));
         if !node.is_up() {
             return Some(localized!("{name} has crashed.", "{name} 已崩溃。"));
         }
         if node.paused {
             return Some(localized!("{name} is paused.", "{name} 已暂停。"));
         }
-        if wanted.what.is_some_and(|what| self.awaited_state(wanted.verb, what).is_some()) {
-            return Some(self.states_in_words(wanted.node?));
-        }
         if wanted.verb != Verb::Leads {
-            return None;
+            return states;
         }
         let name = self.nodes().name(self.leaders_among(None).pop()?);
         Some(localized!("{name} leads instead.", "领导者是 {name}。"))

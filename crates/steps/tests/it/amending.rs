@@ -129,7 +129,12 @@ fn a_crash_before_sending_waits_for_the_step_and_is_printed_as_one() {
     let named = resolved(&format!("{start}; crash C1 before it sends Commit"));
     assert_eq!((decided.scenario.faults.len(), &decided.scenario), (3, &named.scenario));
     let printed = print(&decided.scenario, Lang::En, None).expect("a text");
-    assert!(printed.ends_with("at 26.074ms\ncrash C1 before it sends\n"), "{printed}");
+    assert!(printed.ends_with("Savings\ncrash C1 before it sends Commit\n"), "{printed}");
+
+    // Only a time tells a retry from the first message of its kind.
+    let retry = resolved(&format!("{start}; drop Commit; at 30ms; crash C1 before it sends"));
+    let printed = print(&retry.scenario, Lang::En, None).expect("a text");
+    assert_eq!(run_of(&printed).faults, retry.scenario.faults, "{printed}");
     let error = attempt(&format!("{start}; crash C1 before it sends Abort")).expect_err("none");
     assert!(error.error.message.en.starts_with("C1 never sends Abort."), "{}", error.error);
 }

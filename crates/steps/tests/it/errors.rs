@@ -2,6 +2,10 @@
 
 use std::fs;
 
+use splitbrain_catalog as catalog;
+use splitbrain_presentation::notes::reading::named_nodes;
+use splitbrain_presentation::protocol_view::ProtocolView;
+use splitbrain_steps::{Source, base, resolve};
 use splitbrain_testkit::repo_path;
 use splitbrain_testkit::snapshot::assert_snapshot;
 
@@ -51,6 +55,7 @@ fn a_text_works_with_the_replacement_that_its_error_offers() {
         (format!("{named}; Orders crashes"), "crash Orders"),
         (format!("{named}; {}", transfer.replace(':', "")), transfer),
         (format!("{named}; {transfer}; Stock commits"), "wait until Stock commits"),
+        ("scenario raft; name C2 Mobile App; Mobile App: write x = 1".to_string(), "C2"),
         ("scenario raft; name S3 Carol; wait until S1 votes for Carl".to_string(), "Carol"),
     ] {
         let mut text = text.replace("; ", "\n");
@@ -77,5 +82,87 @@ fn a_text_has_limits() {
     {
         let text = format!("scenario paxos{}", format!("\n{line}").repeat(count));
         assert!(attempt(&text).expect_err(why).error.message.en.contains(why));
+    }
+}
+
+#[test]
+fn a_node_is_elected_when_it_leads() {
+    for protocol in ["raft", "multipaxos"] {
+        let after = |wait| resolved(&format!("scenario {protocol}; {wait}; crash leader")).scenario;
+        assert_eq!(after("wait until any is elected"), after("wait until any leads"));
+    }
+}
+
+mod thorough {
+    use super::*;
+
+    /// The golden texts, and waits in vain after a request and a fault in several protocols.
+    fn wrong_texts() -> Vec<String> {
+        let golden = fs::read_to_string(repo_path("crates/steps/tests/errors.txt"));
+        let golden = golden.expect("the file");
+        let mut texts =
+            Vec::from_iter(golden.lines().filter(|it| !it.starts_with(' ')).map(String::from));
+        for protocol in ["raft", "multipaxos", "vr", "backup", "chain", "register"] {
+            for fault in ["wait 1ms", "partition S1", "crash S2 S3", "pause S1"] {
+                for wait in ["C1 answers 7", "C1 answers 1", "S2 leads"] {
+                    texts.push(format!(
+                        "scenario {protocol}; C1: write x = 1; wait until C1 answers; {fault}; \
+                         C1: read x; wait until {wait}"
+                    ));
+                }
+            }
+        }
+        texts
+    }
+
+    #[test]
+    fn no_error_calls_a_named_node_by_its_id() {
+        let mut checked = 0;
+        for text in wrong_texts().iter().filter(|text| !text.contains("; name ")) {
+            let Some((first, steps)) = text.split_once("; ") else { continue };
+            let Ok(start) = base(Source { text: first, ..Source::default() }) else { continue };
+            let cluster = catalog::setup_of(&start).expect(first).protocol.cluster();
+            let names =
+                cluster.nodes.iter().map(|it| format!("name {} host{}; ", it.name, it.id.0));
+            let named = format!("{first}; {}{steps}", names.collect::<String>());
+            let said = match attempt(&named) {
+                Ok(resolved) => resolved.warnings,
+                Err(failure) => vec![failure.error],
+            };
+            for message in said.iter().flat_map(|it| [&it.message.en, &it.message.zh]) {
+                assert_eq!(named_nodes(message, &cluster), [], "{named}\n{message}");
+                checked += 1;
+            }
+        }
+        assert!(checked > 200, "{checked}");
+    }
+
+    #[test]
+    fn an_error_names_a_rule_only_if_the_text_works_without_it() {
+        let mut advised = 0;
+        for text in wrong_texts() {
+            let Some((first, steps)) = text.split_once("; ") else { continue };
+            let (Ok(start), Err(failure)) =
+                (base(Source { text: first, ..Source::default() }), attempt(&text))
+            else {
+                continue;
+            };
+            let said = failure.error.message.en;
+            let cluster = catalog::setup_of(&start).expect(first).protocol.cluster();
+            for rule in cluster.params.iter().filter(|it| it.spec.is_rule) {
+                let (title, key) = (rule.title.en, rule.spec.key);
+                assert!(!said.contains(&format!("({title})")), "{text}\n{said}");
+                if let Some((_, advice)) = said.split_once(&format!("the rule “{title}”")) {
+                    let sentence = advice.split(". ").next().expect("a sentence");
+                    let value = sentence.rsplit_once(&format!("“{key}=")).expect(&said).1;
+                    let keys = format!("{key}={}", value.split('”').next().expect("a value"));
+                    let text = format!("{first}\n{}", steps.replace("; ", "\n"));
+                    let source = Source { text: &text, keys: &keys, script: None };
+                    assert!(resolve(source).is_ok(), "{text}\n{said}");
+                    advised += 1;
+                }
+            }
+        }
+        assert!(advised >= 4, "{advised}");
     }
 }
