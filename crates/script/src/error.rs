@@ -5,6 +5,9 @@ use std::hash::{Hash, Hasher};
 use std::mem;
 use std::ops::Deref;
 
+/// The most characters of its line that an error quotes.
+const QUOTED_MAX: usize = 240;
+
 /// A part of a script, in bytes.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct TextRange {
@@ -102,10 +105,20 @@ impl ScriptError {
     pub fn with_line(&self, text: &str) -> String {
         let Position { line, column } = position(text, self.range.start);
         let source = text.lines().nth(line as usize - 1).unwrap_or_default();
-        let before: String = source.chars().take(column as usize - 1).map(blank).collect();
         let marked = self.range.of(text).lines().next().unwrap_or_default().chars().count();
+
+        // Of a long line, only the part around the mark is quoted.
+        let (offset, length) = (column as usize - 1, source.chars().count());
+        let skipped = if length > QUOTED_MAX { offset.saturating_sub(QUOTED_MAX / 2) } else { 0 };
+        let lead = if skipped > 0 { "…" } else { "" };
+        let tail = if length > skipped + QUOTED_MAX { "…" } else { "" };
+        let quoted: String = source.chars().skip(skipped).take(QUOTED_MAX).collect();
+        let before = lead.chars().chain(quoted.chars().take(offset - skipped));
+        let before: String = before.map(blank).collect();
+        let mark = "^".repeat(marked.min(QUOTED_MAX.saturating_sub(offset - skipped)).max(1));
+
         let [said, _] = self.with_place(text);
-        format!("{said}\n  {source}\n  {before}{}", "^".repeat(marked.max(1)))
+        format!("{said}\n  {lead}{quoted}{tail}\n  {before}{mark}")
     }
 }
 

@@ -82,7 +82,7 @@ fn main() -> ExitCode {
         Ok(outcome) => outcome.into(),
         Err(CliError::BrokenPipe) => ExitCode::SUCCESS,
         Err(error) => {
-            output::note(error.to_string().replace('\n', " "));
+            output::note(printable::shortened(&error.to_string().replace('\n', " ")));
             ExitCode::from(error_status)
         }
     }

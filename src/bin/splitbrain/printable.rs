@@ -1,8 +1,26 @@
-//! Keeps text from a file from controlling the terminal that shows it.
+//! Keeps text from a file from controlling or flooding the terminal that shows it.
 
 use std::borrow::Cow;
 
 use splitbrain_presentation::export::is_control;
+
+/// The most characters of a line in a message, and how many stay at each end of a longer one.
+const LINE_MAX: usize = 2_000;
+const END_CHARS: usize = 200;
+
+/// A message without the middle of its overlong lines, which quote the input.
+pub fn shortened(message: &str) -> String {
+    let lines = message.split('\n').map(|line| {
+        let length = line.chars().count();
+        if length <= LINE_MAX {
+            return line.to_string();
+        }
+        let start: String = line.chars().take(END_CHARS).collect();
+        let end: String = line.chars().skip(length - END_CHARS).collect();
+        format!("{start}…{end}")
+    });
+    Vec::from_iter(lines).join("\n")
+}
 
 /// Replaces control characters and those that override the direction of text by escapes such as
 /// `\u001b`. JSON and EDN read these as the same string. Tabs and line ends stay, and so do bytes

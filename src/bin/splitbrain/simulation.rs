@@ -36,7 +36,7 @@ pub struct Simulation {
 
 impl Simulation {
     /// Simulates up to `until` or to the scenario's own end. It shows the progress, and names the
-    /// faults and requests that come too late or hit nothing.
+    /// faults and requests that come too late.
     pub fn run(
         decoded: Decoded,
         until: Option<Time>,
@@ -48,7 +48,7 @@ impl Simulation {
             (scenario, provenance) = (catalog::validate(changed).map_err(invalid)?, None);
         }
         let sides = simulate(&scenario, snapshots, &Progress::start("Simulating"))?;
-        warnings::print(&warnings::of_inputs(&sides));
+        warnings::print(&warnings::late_inputs(&sides));
         let trace_hash = comparison::trace_hash(&sides);
         let warning = provenance.and_then(|made| mismatch(made, &scenario, &sides));
         Ok(Simulation { scenario, sides, trace_hash, warning })

@@ -10,6 +10,8 @@ use splitbrain_script::spelling::similar;
 
 /// The most names that a message lists.
 const LISTED_MAX: usize = 20;
+/// The most characters of a suggestion that a message quotes.
+const SUGGESTED_MAX: usize = 200;
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Diagnostic {
@@ -30,7 +32,9 @@ impl Diagnostic {
     }
 
     pub fn suggesting(self, meant: &str) -> Diagnostic {
-        let asked = self.and(localized!("Did you mean “{meant}”?", "是否想写“{meant}”？"));
+        let mut quoted: String = meant.chars().take(SUGGESTED_MAX).collect();
+        quoted += if quoted.len() < meant.len() { "…" } else { "" };
+        let asked = self.and(localized!("Did you mean “{quoted}”?", "是否想写“{quoted}”？"));
         Diagnostic { replacement: Some(meant.to_string()), ..asked }
     }
 

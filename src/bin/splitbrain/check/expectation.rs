@@ -11,6 +11,7 @@ use splitbrain::presentation::verdict::run_verdict::{Gap, Mismatch, RunVerdict};
 use splitbrain::scenario::text::Expectation;
 
 use super::report::Checked;
+use crate::printable::shortened;
 use crate::run::caveats;
 use crate::text_scenario::NOTHING_CHECKED;
 use crate::warnings::warning;
@@ -62,7 +63,7 @@ pub(super) fn check(
             let known = sides.iter().flat_map(|side| &side.player.cluster().properties);
             let titles: BTreeSet<&str> = known.map(|known| known.title(Lang::En)).collect();
             let known = Vec::from_iter(titles).join(", ").to_lowercase();
-            format!("there is no property \"{property}\" (known: {known})")
+            format!("there is no property \"{}\" (known: {known})", shortened(property))
         }
         (Expectation::Breaks { by, .. }, Mismatch::Violated(first)) => {
             format!("not by {} ms: {}", by.unwrap_or_default(), describe(first))

@@ -149,6 +149,7 @@ pub fn check(args: &CheckArgs, out: &mut impl Write) -> Result<Outcome, CliError
         if suites.len() + 1 == args.files.len() {
             suite.warnings.extend(args.warnings(used));
         }
+        suite.shorten();
         match args.json {
             _ if prints_junit => {}
             true => json_line(&SuiteJson::from(&suite), out)?,

@@ -11,6 +11,7 @@ use splitbrain::lang::Lang;
 use splitbrain_draw::figure::write;
 
 use crate::model_check::{Findings, PrintedRuns};
+use crate::printable::shortened;
 use crate::searched::Searched;
 use crate::verdict_json::{BoundsJson, ExplanationJson, SearchJson, VerdictJson, WarningJson};
 
@@ -75,6 +76,20 @@ pub struct Checked {
 }
 
 impl Suite {
+    /// Shortens the lines of the input that its checks are named after, or that its errors quote.
+    pub fn shorten(&mut self) {
+        for check in &mut self.checks {
+            check.name = shortened(&check.name);
+            // A verdict may end in a link, which has to stay whole.
+            if check.verdict.is_none() && !check.is_unconfirmed {
+                check.text = shortened(&check.text);
+            }
+        }
+        for warning in &mut self.warnings {
+            warning.text.en = shortened(&warning.text.en);
+        }
+    }
+
     /// The verdict on all its checks.
     pub fn overall(&self) -> Overall {
         if self.checks.iter().any(|check| check.verdict == Some(Verdict::Violated)) {

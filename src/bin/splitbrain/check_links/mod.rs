@@ -14,6 +14,10 @@ use std::io::Write;
 use std::path::PathBuf;
 
 use clap::Args;
+use splitbrain::catalog;
+use splitbrain::check::model_check::details::Caution;
+use splitbrain::presentation::comparison::Played;
+use splitbrain::scenario::scenario::Scenario;
 use splitbrain::scenario::text::{Diagnostic, header};
 use splitbrain_mermaid::detect::is_mermaid;
 use splitbrain_render::input::{InputKind, classify};
@@ -29,7 +33,7 @@ use crate::printable::shortened;
 use crate::progress::Progress;
 use crate::simulation::{Snapshots, simulate};
 use crate::text_scenario::TextScenario;
-use crate::warnings::{of_runs, unused_settings};
+use crate::warnings::{idle_faults, late_inputs, unused_by_all, unused_faults, unused_settings};
 
 const EXAMPLES: &str = "\
 Examples:
@@ -137,6 +141,18 @@ fn resolve(text: &TextScenario) -> Result<Vec<Diagnostic>, Diagnostic> {
     unmet.into_iter().next().map_or(Ok(warnings), Err)
 }
 
+/// The warnings about the runs of a link. One that changes a story's rule is often meant to show
+/// that the story's faults then find nothing.
+fn warnings_of(scenario: &Scenario, sides: &[Played]) -> Vec<Caution> {
+    let story = scenario.base.and_then(catalog::built_in);
+    let mut idle = idle_faults(sides);
+    idle.retain(|at, _| story.as_ref().is_none_or(|it| !it.faults.contains(&scenario.faults[*at])));
+
+    let mut warnings = [late_inputs(sides), unused_by_all(sides)].concat();
+    warnings.extend(unused_faults(idle.into_values()));
+    warnings
+}
+
 fn check(link @ Link { payload, file, .. }: &Link) -> Result<(), CliError> {
     let place = link.place(1);
     let opened = match file {
@@ -159,7 +175,8 @@ fn check(link @ Link { payload, file, .. }: &Link) -> Result<(), CliError> {
                 return Err(invalid(error));
             }
             let sides = simulate(&decoded.scenario, Snapshots::Few, &Progress::hidden())?;
-            of_runs(&sides).iter().for_each(|it| note(format!("{place}: {}", it.text.en)));
+            let warnings = warnings_of(&decoded.scenario, &sides);
+            warnings.iter().for_each(|it| note(format!("{place}: {}", it.text.en)));
             let warning =
                 decoded.provenance.and_then(|made| mismatch(made, &decoded.scenario, &sides));
             warning.map_or(Ok(()), |warning| Err(invalid(warning)))
