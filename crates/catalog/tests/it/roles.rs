@@ -68,7 +68,7 @@ fn only_a_leader_sends_heartbeats_and_only_they_get_heartbeat_replies() {
 
 #[test]
 fn acceptors_with_different_ballots_of_one_round_read_differently() {
-    let roles = roles("paxos?p=3&net=f10000&until=40&q=0-1-blue.1-2-green&f=2d2-4-1", 18);
+    let roles = roles("paxos?p=3&net=f10000&until=40&q=0-1-blue.1-2-green&f=5d2-4-1", 18);
     assert_eq!(roles[3..6], ["1·P3", "1·P2", "1·P3"].map(|it| format!("Acceptor · ballot {it}")));
 }
 
