@@ -3,7 +3,7 @@
 use splitbrain_base::lang::{Lang, LocalizedText};
 use splitbrain_base::localized;
 use splitbrain_presentation::notes::idle_faults::reason;
-use splitbrain_presentation::player::EventCategory;
+use splitbrain_presentation::player::{EventCategory, Moment};
 use splitbrain_scenario::fault_table::FaultParts;
 use splitbrain_sim::fault::{Fault, TimedFault};
 use splitbrain_sim::time::Time;
@@ -17,8 +17,19 @@ use crate::ui::strings::faults::describe;
 
 /// Whether a new fault is known to have no effect. It uses the node numbering of `run`.
 pub fn is_idle(run: &Run, timed: &TimedFault) -> bool {
-    let applied = events_before(run, timed.at);
-    applied.is_some_and(|it| run.player.borrow().simulation().would_be_idle(&timed.fault, it))
+    let Some(applied) = events_before(run, timed.at) else { return false };
+    let player = run.player.borrow();
+
+    // An arrival at a paused or busy node is no event, so the state after the last one may lack it.
+    if let Fault::Delay { message, .. } = timed.fault {
+        let before = Moment { applied, time: Time(timed.at.us().saturating_sub(1)) };
+        let id = player.find_message(message, before);
+        let flying = player.picture(before).flying;
+        if flying.iter().any(|it| Some(it.message) == id && it.fraction >= 1.0) {
+            return true;
+        }
+    }
+    player.simulation().would_be_idle(&timed.fault, applied)
 }
 
 /// The same for a fault that is added at the playhead.

@@ -63,6 +63,14 @@ fn a_message_that_waits_is_delayed_only_on_its_way() {
 }
 
 #[test]
+fn a_message_that_has_arrived_since_the_last_event_is_not_delayed() {
+    let page = Page::visit("?t=400&ui=full#commit?net=f10000&f=0p1&until=910");
+    page.pick(Tool::Delay);
+    page.send(SelectionMsg::MessageClicked { message: 10, at: None });
+    assert!(problem(&page).contains("would have no effect"), "{}", page.link());
+}
+
+#[test]
 fn keys_and_tools_add_no_fault_without_effect() {
     let page = Page::visit("?t=30&ui=full#paxos?q=0-0-blue&f=5c2.5x2");
     page.send(SelectionMsg::NodeSelected { node: A1 });
