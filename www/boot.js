@@ -44,6 +44,46 @@ function tellDownload(change) {
 }
 tellDownload();
 
+// A download that stalls never fails by itself. Files share the connection, so any file's bytes restart the clock.
+const STALLED_MS = 20_000;
+/** The controllers of the downloads that are under way. */
+const underWay = new Set();
+let stallTimer;
+function restartStallTimer() {
+  clearTimeout(stallTimer);
+  const abortAll = () => underWay.forEach((controller) => controller.abort(new Error("The download has stalled.")));
+  if (underWay.size > 0) stallTimer = setTimeout(abortAll, STALLED_MS);
+}
+
+/** Settles as the promise of `load(signal)` does, or fails and aborts that signal if nothing arrives any more. */
+function unlessStalled(load) {
+  const controller = new AbortController();
+  underWay.add(controller);
+  restartStallTimer();
+  const stalled = new Promise((_, reject) => controller.signal.addEventListener("abort", () => reject(controller.signal.reason)));
+  return Promise.race([load(controller.signal), stalled]).finally(() => {
+    underWay.delete(controller);
+    restartStallTimer();
+  });
+}
+
+/** The addresses whose download has failed. */
+const failed = new Set();
+
+/** Fetches a file of the program. If it stalls, the response or its body fails. */
+function fetchFile(href) {
+  const { promise, resolve, reject } = Promise.withResolvers();
+  const write = ({ length }) => (restartStallTimer(), tellDownload({ bytes: download.bytes + length }));
+  unlessStalled(async (signal) => {
+    // The browser's cache would queue a second request behind a preload that has stalled.
+    const response = await fetch(href, { signal, cache: failed.has(href) ? "no-store" : "default" });
+    const body = response.clone().body;
+    resolve(response);
+    await body?.pipeTo(new WritableStream({ write }));
+  }).catch((error) => (failed.add(href), reject(error)));
+  return promise;
+}
+
 // A panic is a trap, after which the program answers nothing. `fallback` is the link from before the last edit.
 let fallback = "";
 addEventListener("error", ({ error }) => reportTrap(error));
@@ -71,7 +111,8 @@ function reportTrap(error) {
 /** Whether the host answers, and still has the files of this deployment. */
 async function isHosted() {
   const links = document.querySelectorAll("link:is([data-start=js], [data-start=wasm], [data-start=editor])");
-  const isThere = async (link) => !(link.dataset.gone = splitbrainBoot.isGone(await fetch(link.href, { method: "HEAD", cache: "no-store" })));
+  const head = ({ href }) => unlessStalled((signal) => fetch(href, { method: "HEAD", cache: "no-store", signal }));
+  const isThere = async (link) => !(link.dataset.gone = splitbrainBoot.isGone(await head(link)));
   return (await Promise.allSettled([...links].map(isThere))).every(({ value }) => value);
 }
 
@@ -110,7 +151,7 @@ globalThis.splitbrainBoot = {
     return previous;
   },
   showEditor(host, content, mayFetch, ask) {
-    if (mayFetch) editor ??= new Promise(fetchEditor);
+    if (mayFetch) editor ??= unlessStalled(() => new Promise(fetchEditor));
     editor?.then(
       () => splitbrainEditor.show(host, JSON.parse(content), ask),
       () => isHosted().then(() => ((editor = null), ask("fail", "", 0))),
@@ -119,12 +160,7 @@ globalThis.splitbrainBoot = {
   goToLine: (line) => void setTimeout(() => globalThis.splitbrainEditor?.goToLine(line)),
   checkHost: (ifThere, otherwise) => void isHosted().then((isThere) => (isThere ? ifThere : otherwise)()),
   leaveFigure: () => window.parent.focus(),
-  count(response) {
-    const write = ({ length }) => tellDownload({ bytes: download.bytes + length });
-    // Whoever reads the response itself reports its failure.
-    if (isEmbedded && response.ok) response.clone().body.pipeTo(new WritableStream({ write })).catch(() => {});
-    return response;
-  },
+  fetchFile,
   fail: (error) => tellDownload({ why: error.message }),
 };
 
@@ -274,17 +310,18 @@ awaitProgram();
 // Not at the top level, where the minifiers of bundlers can't read an `await`.
 async function start() {
   try {
-    const program = await import(address("js"));
+    const [program, response] = await Promise.all([unlessStalled(() => import(address("js"))), fetchFile(address("wasm"))]);
     // Otherwise the program might ask for a chunk first, and it would be downloaded twice.
     await preloading;
-    await program.default({ module_or_path: fetch(address("wasm")).then(splitbrainBoot.count) });
+    await program.default({ module_or_path: response });
   } catch (error) {
     // A cached page may name the program of an earlier deployment.
     await isHosted();
     if (splitbrainBoot.isOutdated() && splitbrainBoot.reload()) return;
     standIn.remove();
     root.remove();
-    notStarted.textContent = `Splitbrain has not started. Splitbrain 没有启动。 ${error}`;
+    notStarted.textContent = `Splitbrain has not started. Splitbrain 没有启动。 ${error} `;
+    notStarted.append(Object.assign(document.createElement("button"), { textContent: "Try again 重试", onclick: () => location.reload() }));
     document.body.append(notStarted);
     splitbrainBoot.fail(error);
     throw error;

@@ -15,11 +15,10 @@ const chunk = (link) => Promise.all([link, ...needed(link)].map(file));
 /** Fetches a file once; after a failure it may be asked for again. */
 function file(link) {
     const name = link.dataset.chunk;
-    files[name] ??= fetch(link.href)
+    files[name] ??= (globalThis.splitbrainBoot?.fetchFile ?? fetch)(link.href)
         .then((response) => {
             link.dataset.gone = globalThis.splitbrainBoot?.isGone(response);
             if (!response.ok) throw new Error(`${response.status} ${link.href}`);
-            globalThis.splitbrainBoot?.count(response);
             return __wbg_load(response, { __wasm_split: wasm, page: wasm });
         })
         .catch((error) => {

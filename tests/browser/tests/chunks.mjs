@@ -297,4 +297,29 @@ export default [
       forgive(tab);
     },
   },
+  {
+    name: "chunks: a download that stalls is given up, and neither Try again nor a later link waits for it",
+    tab: { shared: false },
+    async run(tab, { server }) {
+      await tab.page.clock.install();
+      const stall = async (name, go) => {
+        const { promise, resolve } = Promise.withResolvers();
+        server.answers[0] = (path) => path.includes(`/${name}-`) && (resolve(), new Promise(() => {}));
+        await Promise.all([promise, go()]);
+        await tab.until("the wait", () => document.querySelector(".page.fetching"));
+        while (!(await tab.has(AGAIN))) await tab.page.clock.fastForward(21_000);
+        server.answers.length = 0;
+      };
+
+      await stall("ring", () => tab.goto(`${BASE}#ring.join`));
+      await tab.click(AGAIN);
+      await simulated(tab);
+
+      await stall("commit", () => tab.evaluate(() => void (location.hash = "commit.blocked")));
+      await tab.evaluate(() => void (location.hash = "commit.veto"));
+      await reach(tab, "the later link", (now) => now.link?.startsWith("commit.veto"));
+      assert.equal(await tab.count("[role=alert]"), 0);
+      tab.complaints = tab.complaints.filter((complaint) => !/stalled|aborted|preload/.test(complaint));
+    },
+  },
 ].map((test) => ({ ...test, release: true }));
