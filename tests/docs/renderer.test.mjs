@@ -1,6 +1,7 @@
 // The renderer in Node: the npm package's function and program beside the native program, the plugins of VitePress
 // and Docusaurus, and the previews of stories. `tools/docs.sh --quick` runs this, after it has built the renderer.
 import assert from "node:assert/strict";
+import { createHash } from "node:crypto";
 import { cpSync, existsSync, readFileSync, readdirSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { after, test } from "node:test";
@@ -36,6 +37,12 @@ test("the function gives the bytes of the native program", () => {
     const args = Object.entries(options).flatMap(([name, value]) => [`--${name}`, `${value}`]);
     assert.ok(render(id, options) === native(["render", id, ...args]), id);
   });
+});
+
+test("a diagram that is too long for a link is drawn, and its image holds it", () => {
+  const noise = createHash("shake256", { outputLength: 70_000 }).digest("hex");
+  const text = ["sequenceDiagram", ...noise.match(/.{500}/g).map((label) => `A->>B: ${label}`)].join("\n");
+  assert.ok(native(["link", "decode", "-"], { input: render(text) }).trim() === text);
 });
 
 test("the program takes the options and files of the native one", (t) => {

@@ -11,14 +11,20 @@ pub fn is_link(text: &str) -> bool {
 
 /// Returns the payload of the link to a text, even if that has errors.
 pub fn encode(text: &str) -> Result<String, EncodeError> {
-    if text.len() > compressed::UNPACKED_BYTES_MAX {
-        return Err(EncodeError::TooLong { bytes: text.len() });
-    }
-    let payload = compressed::pack_as(compressed::DIAGRAM, text);
+    let payload = pack(text)?;
     if payload.len() > PAYLOAD_BYTES_MAX {
         return Err(EncodeError::TooLong { bytes: payload.len() });
     }
     Ok(payload)
+}
+
+/// Returns the payload for a picture or a figure. Nobody has to copy it, so it holds any diagram
+/// that can be drawn.
+pub fn pack(text: &str) -> Result<String, EncodeError> {
+    if text.len() > compressed::UNPACKED_BYTES_MAX {
+        return Err(EncodeError::TooLong { bytes: text.len() });
+    }
+    Ok(compressed::pack_as(compressed::DIAGRAM, text))
 }
 
 /// Returns the text in a payload, in an address, or in a text with one of them.

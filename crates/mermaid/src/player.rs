@@ -133,7 +133,7 @@ impl WrittenRun for DiagramPlayer {
     }
 
     fn payload(&self) -> String {
-        link::encode(&self.bare_text).unwrap_or_default()
+        link::pack(&self.bare_text).unwrap_or_default()
     }
 
     fn rows(&self) -> Rc<dyn Any> {

@@ -2,6 +2,8 @@
 
 use html_escape::decode_html_entities;
 use regex_lite::Regex;
+use splitbrain::scenario::image_metadata;
+use splitbrain_testkit::chance::Chance;
 
 use super::commands::{in_folder, printed, refused, splitbrain};
 
@@ -81,6 +83,23 @@ fn check_links_checks_only_marked_blocks() {
 
 mod thorough {
     use super::*;
+
+    #[test]
+    fn an_image_and_a_figure_hold_a_diagram_that_is_too_long_for_a_link() {
+        let (mut chance, letters) = (Chance::new(1), Vec::from_iter('A'..='Z'));
+        let noise = String::from_iter((0..90_000).map(|_| *chance.pick(&letters)));
+        let arrows =
+            (0..noise.len()).step_by(500).map(|at| format!("\nA->>B: {}", &noise[at..at + 500]));
+        let text = format!("sequenceDiagram{}", String::from_iter(arrows));
+        assert!(refused(&["link", "encode", "-"], &text).contains("too long for a link"));
+
+        let svg = printed(&["render", "-"], &text);
+        assert!(printed(&["link", "decode", "-"], &svg) == text);
+        let payload = image_metadata::payload(svg.as_bytes()).expect("a payload");
+        let page = format!("<split-brain run=\"{payload}\"></split-brain>");
+        let (status, report, _) = in_folder("check-links a.html", &[("a.html", page.as_bytes())]);
+        assert_eq!((status, report.trim()), (0, "1 links, 0 broken"));
+    }
 
     #[test]
     fn our_exports_are_drawn_with_every_label() {

@@ -122,10 +122,10 @@ fn content(raw: &RawInput) -> Result<Content, CliError> {
         }
         InputKind::Mermaid(text) => {
             raw.parse(kind.clone())?;
-            return Ok(Content::link(
-                "",
-                &splitbrain_mermaid::link::encode(text).map_err(invalid)?,
-            ));
+            // One that is too long for a link is handed over as a file.
+            if let Ok(link) = splitbrain_mermaid::link::encode(text) {
+                return Ok(Content::link("", &link));
+            }
         }
         InputKind::Link(text) if servers_link::is_link(text) && !raw.looks_like_missing_file() => {
             servers_link::decode(text).map_err(invalid)?;
