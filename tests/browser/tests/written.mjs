@@ -1,8 +1,11 @@
 // A Mermaid diagram in the page and in the element. `mermaid.mjs` compares its grammar with Mermaid's.
+import assert from "node:assert/strict";
+import { createHash } from "node:crypto";
 import { readFileSync } from "node:fs";
 import { axe, button, noOverflow, open, shareAs } from "../acts.mjs";
 import { becomes, write } from "../editor-acts.mjs";
 import { BASE } from "../server.mjs";
+import { hand } from "./history.mjs";
 
 const FAILOVER = readFileSync(new URL("../../inputs/failover.mmd", import.meta.url), "utf8");
 const address = (text) => `input=${encodeURIComponent(text)}`;
@@ -30,6 +33,30 @@ export default [
       await shareAs(tab, "Image");
       await tab.click(button("Timeline, GIF"));
       await tab.until("the file", () => window.saved?.size > 10_000);
+    },
+  },
+  {
+    name: "written: a diagram that no link can hold survives a reload, or the browser asks first",
+    tab: { shared: false },
+    async run(tab) {
+      const noise = createHash("shake256", { outputLength: 70_000 }).digest("base64");
+      await open(tab, "paxos.crash");
+      await hand(tab, `sequenceDiagram\nA->>B: hello\n%% ${noise}`, "long.mmd");
+      await shows(tab, "hello");
+      await write(tab, "hello", "goodbye");
+      await tab.page.reload();
+      await shows(tab, "goodbye");
+      await tab.click(`.editor >> ${button("Undo")}`);
+      await shows(tab, "hello");
+
+      await tab.evaluate(() => void (Storage.prototype.setItem = () => { throw new Error("full"); }));
+      await write(tab, "hello", "unsaved");
+      await shows(tab, "unsaved");
+      assert.match(await tab.text(".banner"), /Your work is not saved/);
+      const asked = tab.page.waitForEvent("dialog");
+      await tab.evaluate(() => void setTimeout(() => location.reload()));
+      await (await asked).dismiss();
+      await shows(tab, "unsaved");
     },
   },
   {

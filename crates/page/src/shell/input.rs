@@ -21,6 +21,7 @@ use splitbrain_scenario::link::repair::unescape;
 use splitbrain_scenario::names::unabbreviated;
 use splitbrain_scenario::text::script_file;
 
+use crate::features::drafts::strings::NOT_HERE;
 use crate::features::editor;
 use crate::features::notices::problems;
 use crate::features::open::{fail, play_if_bare};
@@ -28,6 +29,7 @@ use crate::features::sharing::import_export;
 use crate::shell::chunks::{
     CODE, DECODER, EXPERIMENT, LANES, MERMAID, SERVERS, TEXT, TRACE_IMPORT, editing, loaded,
 };
+use crate::state::drafts::DRAFT_ADDRESS;
 use crate::state::imported_trace::Replay;
 use crate::state::model::{Model, Place};
 use crate::state::msg::{Cmd, NamedFile, Outcome};
@@ -42,6 +44,10 @@ const ELEMENT_TEXT: &str = "#input=";
 pub fn link(model: &mut Model, text: &str, is_pasted: bool) -> Outcome {
     if let Some(escaped) = text.strip_prefix(ELEMENT_TEXT) {
         return (editing()?.open_text)(model, &unescape(escaped, b'%'));
+    }
+    // The store opens the entry's draft if there is one, with the code of the chunk `editing`.
+    if text.trim_prefix('#') == DRAFT_ADDRESS {
+        return editing().map(|_| fail(model, NOT_HERE.into(), None, ""));
     }
     // One word is a link, so a figure need not fetch the code that tells other inputs apart.
     if is_pasted && text.trim().contains(|it: char| it.is_whitespace() || it == '{') {

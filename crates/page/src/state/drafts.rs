@@ -6,6 +6,8 @@ use splitbrain_presentation::player::Moment;
 
 /// The start of each draft's storage key.
 pub const PREFIX: &str = "draft.";
+/// The address of work that no link can hold. The entry of the browser's history names its draft.
+pub const DRAFT_ADDRESS: &str = "draft";
 /// The storage keys under which versions up to 0.3 kept the last script, and all exercises.
 pub const OLD_SCRIPT: &str = "script";
 pub const OLD_EXERCISES: &str = "exercises";
@@ -22,6 +24,8 @@ pub struct DraftState {
     pub left: Vec<LeftRun>,
     /// The generation during which the page says that the latest earlier run is kept.
     pub notice: Option<u32>,
+    /// The editor's document for which the user has closed the warning that it is not saved.
+    pub warning_closed: Option<u32>,
 }
 
 impl DraftState {
@@ -65,6 +69,8 @@ pub struct Item {
 #[derive(Clone, Debug, PartialEq)]
 pub enum DraftMsg {
     Opened(Rc<Item>),
+    /// The browser has moved to an entry at [`DRAFT_ADDRESS`], which names this draft.
+    Reopened(Rc<Item>),
     /// The link of an earlier entry of the browser's history has opened, which had this besides.
     Returned {
         draft: Option<Rc<Item>>,
@@ -74,4 +80,5 @@ pub enum DraftMsg {
     /// The user asked to keep the open run as it is now.
     KeepAsked,
     NoticeClosed,
+    WarningClosed,
 }

@@ -248,10 +248,11 @@ impl Model {
     }
 
     /// Returns a snapshot of the user's work: the scenario, its text, the protocol script and any
-    /// unfinished note. Returns `None` if no run is open, or if the run is imported.
+    /// unfinished note. Returns `None` if no run is open, or if it is a trace or a test.
     pub fn document(&self) -> Option<Document> {
-        Some(Document {
-            scenario: self.run()?.whole.clone()?,
+        let scenario = self.run()?.whole.clone();
+        (scenario.is_some() || self.is_diagram()).then(|| Document {
+            scenario,
             notes_of: self.story.opened.clone(),
             text: TextState { is_typing: false, ..self.text.clone() },
             script: self.editor.draft.clone(),
@@ -282,11 +283,22 @@ impl Model {
         self.drafts.untouched = Some(self.changes());
     }
 
-    /// Lets typing go on in the same draft, although `reopen` opens another run for it.
+    /// Lets typing go on in the same draft, with the same steps of Undo, although `reopen` opens
+    /// another run for it.
     pub(crate) fn in_same_draft(&mut self, reopen: impl FnOnce(&mut Model)) {
-        let open = self.drafts.open.take();
+        let (drafts, edits) = (std::mem::take(&mut self.drafts), std::mem::take(&mut self.edits));
+        let document = self.editor.document;
         reopen(self);
-        (self.drafts.open, self.drafts.untouched) = (open, None);
+        self.drafts = DraftState { untouched: None, ..drafts };
+        self.edits = edits;
+        self.editor.document = document;
+    }
+
+    /// Whether a draft stands in for the address if no link can hold what is open. The history of a
+    /// frame belongs to the embedding page.
+    pub(crate) fn has_draft_for_address(&self) -> bool {
+        let is_document = self.run().is_some_and(|run| run.whole.is_some()) || self.is_diagram();
+        self.place == Place::Run && is_document && !self.options.embed
     }
 
     /// The numbers of runs and of texts so far, one of which any edit raises.

@@ -119,9 +119,9 @@ impl Msg {
     pub(crate) fn is_navigation(&self) -> bool {
         let replaces = |bytes: &[u8]| binary_kind(bytes) != Some(BinaryKind::Module);
         match self {
-            Msg::LinkArrived { .. } | Msg::LinkPasted { .. } | Msg::Draft(DraftMsg::Opened(_)) => {
-                true
-            }
+            Msg::LinkArrived { .. }
+            | Msg::LinkPasted { .. }
+            | Msg::Draft(DraftMsg::Opened(_) | DraftMsg::Reopened(_)) => true,
             Msg::FileRead { bytes, .. } => replaces(bytes),
             Msg::FilesRead { files } => files.iter().any(|(_, bytes)| replaces(bytes)),
             _ => false,

@@ -19,6 +19,8 @@ pub struct TextState {
     pub is_check_begun: bool,
     /// The run of the written text, while that text has yet to get the edits made since.
     pub edited_run: Option<ValidScenario>,
+    /// Whether those edits are a program's, which expects the later steps to keep their times.
+    pub keeps_times: bool,
 }
 
 impl TextState {

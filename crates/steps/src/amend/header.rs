@@ -1,8 +1,11 @@
 //! Edits the settings in the first line of a text.
 
 use splitbrain_catalog as catalog;
+use splitbrain_catalog::scripts::script_reader;
 use splitbrain_scenario::scenario::{Scenario, Story};
+use splitbrain_scenario::script::OWN;
 use splitbrain_scenario::text;
+use splitbrain_scenario::text::Header;
 use splitbrain_scenario::validate::ValidScenario;
 
 use super::Lines;
@@ -69,12 +72,65 @@ pub(super) fn amend(
     }
     words.extend(wanted);
 
-    // What stands around the settings stays, such as a comment.
-    let last = header.settings.last().map_or(header.name, |(_, value)| *value);
-    let (head, tail) = (&whole[..header.name.span().start], &whole[last.span().end..]);
-    let amended = format!("{head}{}{tail}", words.join(" "));
-    lines.lines = amended.split('\n').map(String::from).collect();
+    lines.lines = with_words(&whole, &header, &words).split('\n').map(String::from).collect();
     Some(())
+}
+
+/// The text of the run `before`, with a first line that names the edited script of `after`: by the
+/// file that it names already, or else as `file`. Its steps stay as they are, even if the script no
+/// longer has what they name. `None` if `after` has no script.
+pub fn with_script(
+    source: Source,
+    (before, after): (&ValidScenario, &ValidScenario),
+    file: &str,
+) -> Option<String> {
+    if after.protocol != OWN {
+        return None;
+    }
+    let scripts = script_reader().ok()?;
+    let script = (scripts.text)(after);
+    let Ok(header) = text::header(source.text) else {
+        // The line shows its error.
+        return Some(source.text.into());
+    };
+    let name = text::script_file(source.text).unwrap_or(file);
+    let base_of = |setting: &str| {
+        base(Source { text: &format!("scenario {name} {setting}"), script: Some(script), keys: "" })
+    };
+
+    // The script has its constants' values now, and a setting would override an edit of one.
+    let mut words =
+        Vec::from_iter(header.settings.iter().map(|(key, value)| format!("{key}={value}")));
+    words.retain(|word| {
+        let changes_script = base_of(word).is_ok_and(|it| (scripts.text)(&it) != script);
+        key_of(word) != "text" && !changes_script
+    });
+
+    // A built-in name has stood for settings too, such as a story's seed and network.
+    if text::script_file(source.text).is_none()
+        && let (Ok(own), Ok(named)) = (base(source), base_of(""))
+        && let Some(settings) = with_inputs(before, &own, &Inputs::default())
+        && let Ok(settings) = (scripts.with_text)(&settings, script)
+        && let Ok(settings) = catalog::validate(settings)
+    {
+        for pair in header_pairs(&named, &settings) {
+            let is_set = words.iter().any(|word| key_of(word) == key_of(&pair));
+            if !is_set && !["until", "q"].contains(&key_of(&pair)) {
+                words.push(pair);
+            }
+        }
+    }
+
+    words.insert(0, name.into());
+    Some(with_words(source.text, &header, &words))
+}
+
+/// The text with another name and settings in its first line. What stands around them stays, such
+/// as a comment.
+fn with_words(text: &str, header: &Header, words: &[String]) -> String {
+    let last = header.settings.last().map_or(header.name, |(_, value)| *value);
+    let (head, tail) = (&text[..header.name.span().start], &text[last.span().end..]);
+    format!("{head}{}{tail}", words.join(" "))
 }
 
 fn key_of(pair: &str) -> &str {

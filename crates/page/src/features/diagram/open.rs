@@ -18,21 +18,41 @@ use crate::state::text_scenario::{Origin, ScenarioText};
 /// The name of a saved diagram that has no title.
 const FILE_STEM: &str = "diagram";
 
-pub fn link(model: &mut Model, link: &str) -> Vec<Cmd> {
-    match link::decode(link) {
-        Ok(text) => self::text(model, &text),
-        Err(error) => fail(model, problems::sentence(&error.message()), error.arrived(), link),
+pub fn link(model: &mut Model, payload: &str) -> Vec<Cmd> {
+    match link::decode(payload) {
+        // That of a picture or a figure may be longer than the page would make it.
+        Ok(text) => open_linked(model, &text, link::pack(&text).unwrap_or_default()),
+        Err(error) => fail(model, problems::sentence(&error.message()), error.arrived(), payload),
     }
 }
 
-/// Opens a text from a link, a file, an element or the clipboard. A mistake opens nothing unless
-/// the editor can show it.
+/// Opens a text from a file, an element or the clipboard, unless it is another kind of diagram.
 pub fn text(model: &mut Model, text: &str) -> Vec<Cmd> {
     let text = text.trim_start_matches('\n');
+    if !is_sequence(text)
+        && let Some(error) = parse(text).error
+    {
+        return fail(model, problems::in_line(&error), None, "");
+    }
+
+    let cmds = open(model, text);
+    // It is the user's own, as if typed, so it gets a draft.
+    if !model.is_figure() {
+        model.editor.changes += 1;
+    }
+    cmds
+}
+
+/// Opens a diagram. A mistake opens nothing unless the editor can show it.
+pub fn open(model: &mut Model, text: &str) -> Vec<Cmd> {
+    open_linked(model, text, link::encode(text).unwrap_or_default())
+}
+
+fn open_linked(model: &mut Model, text: &str, link: String) -> Vec<Cmd> {
     let parsed = parse(text);
     let has_editor = !model.is_figure();
     if let Some(error) = &parsed.error
-        && !(has_editor && is_sequence(text))
+        && !has_editor
     {
         return fail(model, problems::in_line(error), None, "");
     }
@@ -49,24 +69,22 @@ pub fn text(model: &mut Model, text: &str) -> Vec<Cmd> {
         show_all_steps(model);
     }
     model.panels.sheet = Some(if shows_cluster { Sheet::Cluster } else { Sheet::Diagram });
-    keep_text(model, text);
+    keep_text(model, text, link);
     cmds
 }
 
 /// Replaces the open run with the diagram that has been typed into its editor.
 pub fn typed(model: &mut Model, text: &str) -> Vec<Cmd> {
-    let (sheet, document, dialog) =
-        (model.panels.sheet, model.editor.document, model.dialog.take());
+    let (sheet, dialog) = (model.panels.sheet, model.dialog.take());
     show(model, parse(text));
     model.in_same_draft(|model| _ = reset_session(model, None));
 
-    // The editor keeps its undo history, and a phone stays on its sheet.
+    // A phone stays on its sheet.
     model.show_text();
-    model.editor.document = document;
     model.panels.sheet = sheet;
     model.dialog = dialog;
     show_all_steps(model);
-    keep_text(model, text);
+    keep_text(model, text, link::encode(text).unwrap_or_default());
     vec![Cmd::ShowLink, Cmd::ApplyTheme]
 }
 
@@ -89,8 +107,7 @@ fn show_all_steps(model: &mut Model) {
     playback::update::seek(model, model.simulated());
 }
 
-fn keep_text(model: &mut Model, text: &str) {
-    let link = link::encode(text).unwrap_or_default();
+fn keep_text(model: &mut Model, text: &str, link: String) {
     let text = ScenarioText { origin: Origin::Typed, text: text.into(), link, reading: None };
     model.text.set(Rc::new(text));
 }

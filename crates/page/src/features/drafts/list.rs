@@ -25,7 +25,8 @@ struct ListProps {
 }
 
 pub fn list(ui: &UiContext, model: &Model) -> Html {
-    let has_run = model.place == Place::Run && model.run().is_some() && model.editable();
+    let has_run =
+        model.place == Place::Run && model.document().is_some() && !model.options.readonly;
     let earlier = if has_run { model.edits.earlier.clone() } else { Vec::new() };
     let props = ListProps { ui: ui.clone(), earlier, has_run };
     memo_with_hooks("drafts".into(), |props, ctx| use_list(props).run(ctx), props)

@@ -7,5 +7,6 @@ pub(crate) mod screen;
 pub(crate) mod steps;
 pub(crate) mod storage;
 pub(crate) mod strings;
+pub(crate) mod unsaved;
 pub(crate) mod update;
 pub(crate) mod visit;

@@ -6,6 +6,7 @@ use std::rc::Rc;
 
 use splitbrain_base::chunk::File;
 use splitbrain_catalog::{self as catalog, Decoding};
+use splitbrain_mermaid::link as diagram_link;
 use splitbrain_narration::story::subject::has_story_of_gallery;
 use splitbrain_scenario::text::payload_with_text;
 use splitbrain_scenario::validate::ValidScenario;
@@ -45,7 +46,8 @@ pub fn write<'a>(undo: impl IntoIterator<Item = &'a Version>, redo: &'a [Version
 fn line(version: &Version, sign: char) -> String {
     let Document { scenario, text, .. } = &version.document;
     let with_text = text.current().map(|it| it.link.clone()).filter(|link| !link.is_empty());
-    let mut work = work_of(version, with_text.or_else(|| encode(scenario)).unwrap_or_default());
+    let run = with_text.or_else(|| encode(scenario.as_ref()?));
+    let mut work = work_of(version, run.unwrap_or_default());
 
     // An edit turns what was undone into a draft of its own, which needs its name.
     let draft = if sign == REDO { version.draft.as_deref().and_then(Work::read) } else { None };
@@ -66,9 +68,12 @@ pub fn read(steps: &str) -> Result<EditHistory, &'static File> {
     for line in steps.lines() {
         let Some(json) = line.strip_prefix([UNDO, REDO]) else { continue };
         let Some(work) = Work::parse(json) else { continue };
-        let Some(scenario) = decode(&work.run)? else { continue };
+        let document = document_of(&work, decode(&work.run)?, decode(&work.notes_of)?);
+        if document.scenario.is_none() && document.diagram().is_none() {
+            continue;
+        }
         let version = Version {
-            document: document_of(&work, scenario, decode(&work.notes_of)?),
+            document,
             playhead: work.playhead(),
             length: length_of(&work),
             draft: (!work.title.is_empty()).then(|| Rc::new(work.unsaved(""))),
@@ -89,7 +94,7 @@ pub fn encode(scenario: &ValidScenario) -> Option<String> {
 /// The inverse of [`encode`]; `None` for what is no scenario.
 pub fn decode(run: &str) -> Result<Option<ValidScenario>, &'static File> {
     let decoding = match run {
-        "" => None,
+        _ if run.is_empty() || diagram_link::is_link(run) => None,
         _ if run.starts_with('{') => catalog::decode_file(run).ok(),
         _ => catalog::decode_link(run).ok(),
     };
@@ -103,9 +108,23 @@ pub fn decode(run: &str) -> Result<Option<ValidScenario>, &'static File> {
     }
 }
 
-/// What is stored of any version, whose scenario is encoded as `run`.
+/// The text of the diagram that was stored; `None` for a scenario.
+pub fn diagram_of(work: &Work) -> Option<String> {
+    let linked = || diagram_link::is_link(&work.run).then(|| diagram_link::decode(&work.run).ok());
+    work.diagram.clone().or_else(|| linked()?)
+}
+
+/// What is stored of any version, whose scenario or diagram is encoded as `run`.
 pub fn work_of(version: &Version, run: String) -> Work {
     let Document { scenario, notes_of, text, script, note, is_note_open } = &version.document;
+    let Some(scenario) = scenario else {
+        let diagram = if run.is_empty() { version.document.diagram() } else { None };
+        let (diagram, text) = (diagram.map(String::from), text.typed.clone());
+        let mut work = Work { run, diagram, text, ..Work::default() };
+        work.set_playhead(version.playhead);
+        return work;
+    };
+
     let running = Script::of(scenario).and_then(Script::source).map(|(_, running)| running);
     let script = script.as_deref().filter(|script| Some(&*script.running) == running);
     // The gallery has the run of its own notes.
@@ -134,16 +153,16 @@ pub fn work_of(version: &Version, run: String) -> Work {
 /// The document of a stored version, given its decoded scenarios.
 pub fn document_of(
     work: &Work,
-    scenario: ValidScenario,
+    scenario: Option<ValidScenario>,
     notes_of: Option<ValidScenario>,
 ) -> Document {
-    let source = Script::of(&scenario).and_then(Script::source);
+    let source = scenario.as_ref().and_then(|scenario| Script::of(scenario)?.source());
     let script = source.zip(work.script.as_deref()).map(|((scripts, running), text)| {
         Rc::new(Draft::stored(scripts, text, work.hidden, running))
     });
     let note = NoteDraft { at: Time(work.note_us), text: work.note.clone(), old: None };
     Document {
-        notes_of: notes_of.or_else(|| Some(scenario.clone())),
+        notes_of: notes_of.or_else(|| scenario.clone()),
         scenario,
         text: text_of(work),
         script,
@@ -152,11 +171,13 @@ pub fn document_of(
     }
 }
 
-/// The scenario's text, which is read when the editor shows it.
+/// The scenario's or the diagram's text, which is read when the editor shows it.
 fn text_of(work: &Work) -> TextState {
     let mut state = TextState::default();
     let unread = |origin, text, link| Rc::new(ScenarioText { origin, text, link, reading: None });
-    if !work.run.starts_with('{')
+    if let Some(diagram) = diagram_of(work) {
+        state.set(unread(Origin::Typed, diagram, work.run.clone()));
+    } else if !work.run.starts_with('{')
         && let Some(link) = payload_with_text(&work.run)
     {
         state.set(unread(Origin::Linked, String::new(), link));

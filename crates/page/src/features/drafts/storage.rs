@@ -37,6 +37,8 @@ pub struct Work {
     pub base: String,
     /// The payload of the run's link, or its scenario file if no link can hold it.
     pub run: String,
+    /// The text of a Mermaid diagram that no link can hold. `run` is then empty.
+    pub diagram: Option<String>,
     /// The run that its notes were written for, in the same form, if that is another one.
     pub notes_of: String,
     /// Whether the run is endless, and why, and whether it has yet to grow until it settles.
@@ -88,8 +90,8 @@ impl Work {
 
     /// Whether both have the same run and texts.
     pub fn is_same_as(&self, other: &Work) -> bool {
-        (&self.run, &self.script, &self.text, &self.note)
-            == (&other.run, &other.script, &other.text, &other.note)
+        (&self.run, &self.diagram, &self.script, &self.text, &self.note)
+            == (&other.run, &other.diagram, &other.script, &other.text, &other.note)
     }
 
     /// The work as a draft that only the memory of this tab has.

@@ -1,6 +1,6 @@
 //! Words of drafts.
 
-use splitbrain_base::lang::{Lang, LocalizedText};
+use splitbrain_base::lang::Lang;
 use splitbrain_base::{text, words};
 
 words! {
@@ -24,13 +24,12 @@ words! {
     DELETE_ALL: "Delete all edited runs", "删除所有修改过的运行";
     UNDO_DELETE: "Undo delete", "撤销删除";
     RESTORE: "Restore your draft", "恢复草稿";
-}
-
-pub fn not_saved() -> LocalizedText {
-    LocalizedText::new(
+    NOT_SAVED:
         "Your work is not saved, because this browser’s storage is full or blocked. Save it as a file under Share, or make room under “Your drafts” in the menu.",
-        "你的修改没有保存，因为浏览器的存储空间已满或被禁用。请通过“分享”存为文件，或在菜单的“你的草稿”中腾出空间。",
-    )
+        "你的修改没有保存，因为浏览器的存储空间已满或被禁用。请通过“分享”存为文件，或在菜单的“你的草稿”中腾出空间。";
+    NOT_HERE:
+        "This work is too long for a link, and this browser has no draft of it. Open its file, or ask its sender for one.",
+        "这份内容太长，放不进链接，此浏览器中也没有它的草稿。请打开它的文件，或向发送者索取。";
 }
 
 /// The entry of the header's menu that lists the drafts, of which `earlier` are of this visit.

@@ -9,21 +9,22 @@ use splitbrain_base::text;
 use splitbrain_narration::story::subject::has_story_of_gallery;
 use splitbrain_presentation::player::Moment;
 use splitbrain_presentation::text::scripted;
-use splitbrain_render::destination::Destination;
 use splitbrain_scenario::validate::ValidScenario;
 use splitbrain_sim::time::Time;
 
+use crate::features::diagram::functions::Diagrams;
 use crate::features::drafts::screen::Screen;
 use crate::features::drafts::storage::{Work, title_of_script};
 use crate::features::drafts::{steps, strings};
 use crate::features::edits::update::present_version;
 use crate::features::sharing::import_export;
-use crate::features::{editor, edits, playback};
+use crate::features::{editor, edits, playback, search};
 use crate::state::document::Document;
 use crate::state::drafts::{DraftMsg, Item, Reason};
-use crate::state::edits::EditHistory;
+use crate::state::edits::{EditHistory, Version};
 use crate::state::model::{Model, Place, Run};
 use crate::state::msg::{Cmd, Outcome};
+use crate::state::options::Layer;
 use crate::state::playback::RunLength;
 use crate::ui::strings::sentences;
 
@@ -32,21 +33,18 @@ const DETAIL_FAULTS: usize = 2;
 /// The same for the participants of a diagram.
 const DETAIL_PARTICIPANTS: usize = 4;
 
-/// The function that opens a diagram's link, or the file to fetch for it.
-type OpenDiagram = Result<fn(&mut Model, &str) -> Vec<Cmd>, &'static File>;
-
-/// The work on the open scenario, which has this link if one can hold it.
+/// The work on the open scenario or diagram, which has this link if one can hold it.
 pub fn work_of(model: &Model, link: Option<&str>) -> Option<Work> {
-    if model.is_diagram() {
-        return work_on_diagram(model);
-    }
     let (run, version) = (model.run()?, present_version(model)?);
-    let Document { scenario: whole, text, note, .. } = &version.document;
+    let Document { scenario, text, note, .. } = &version.document;
+    let Some(whole) = scenario else { return Some(work_on_diagram(model, run, &version)) };
     let lang = model.settings.lang;
     // In a comparison, the editor has the script of the side with the focus.
     let script = editor::update::draft(model);
 
     let has_own_story = whole.story != Default::default() && !has_story_of_gallery(whole);
+    // A figure has no editor, so its text is its author's.
+    let has_own_text = text.is_written() && model.layer() == Layer::Full;
     let title = match (whole.story.title.get(lang), script) {
         ("", Some(script)) => title_of_script(&script.text),
         ("", None) => run.cluster.protocol.get(lang).into(),
@@ -56,7 +54,7 @@ pub fn work_of(model: &Model, link: Option<&str>) -> Option<Work> {
     Some(Work {
         title: strings::with_faults(title, whole.faults.len(), lang),
         detail: detail(run, script.map(|script| script.text.as_str()), lang),
-        is_written: script.is_some() || note.is_some() || has_own_story || text.is_written(),
+        is_written: script.is_some() || note.is_some() || has_own_story || has_own_text,
         base: whole.base.unwrap_or_default().into(),
         script: script.map(|script| script.text.clone()),
         hidden: script.map_or(0, |script| script.hidden),
@@ -65,9 +63,7 @@ pub fn work_of(model: &Model, link: Option<&str>) -> Option<Work> {
     })
 }
 
-/// A Mermaid diagram is all in its link. One that is too long for a link has no draft.
-fn work_on_diagram(model: &Model) -> Option<Work> {
-    let (run, text) = (model.run()?, model.text.last.as_ref().filter(|it| !it.link.is_empty())?);
+fn work_on_diagram(model: &Model, run: &Run, version: &Version) -> Work {
     let lang = model.settings.lang;
     let title = match run.scenario.story.title.get(lang) {
         "" => run.cluster.protocol.get(lang),
@@ -75,13 +71,14 @@ fn work_on_diagram(model: &Model) -> Option<Work> {
     };
     let nodes = run.player.borrow().describe(run.playhead).nodes;
     let names = Vec::from_iter(nodes.into_iter().filter_map(|node| node.name));
-    Some(Work {
+    let link = model.text.last.as_ref().map(|text| text.link.clone()).unwrap_or_default();
+    Work {
         title: title.into(),
         detail: names[..names.len().min(DETAIL_PARTICIPANTS)].join(" · "),
         is_written: true,
-        run: text.link.clone(),
-        ..Work::default()
-    })
+        screen: Some(Screen::of(model)),
+        ..steps::work_of(version, link)
+    }
 }
 
 /// The last faults and the last request, then the size of a script or else the changed settings.
@@ -102,13 +99,18 @@ fn detail(run: &Run, script: Option<&str>, lang: Lang) -> String {
     parts.join(" · ")
 }
 
-pub fn update(model: &mut Model, msg: &DraftMsg, open_diagram: OpenDiagram) -> Outcome {
+pub fn update(model: &mut Model, msg: &DraftMsg, diagrams: Diagrams) -> Outcome {
     match msg {
-        DraftMsg::Opened(item) => open(model, item, open_diagram),
+        DraftMsg::Opened(item) => open(model, item, diagrams),
+        DraftMsg::Reopened(item) => reopen(model, item, diagrams),
         // The store keeps the copy, because only it has the storage.
         DraftMsg::KeepAsked => Ok(Vec::new()),
         DraftMsg::NoticeClosed => {
             model.drafts.notice = None;
+            Ok(Vec::new())
+        }
+        DraftMsg::WarningClosed => {
+            model.drafts.warning_closed = Some(model.editor.document);
             Ok(Vec::new())
         }
         DraftMsg::Returned { draft, playhead, earlier } => {
@@ -117,7 +119,7 @@ pub fn update(model: &mut Model, msg: &DraftMsg, open_diagram: OpenDiagram) -> O
             if let Some(item) = draft
                 && model.edits.undo.is_empty()
             {
-                cmds = resume(model, item, *playhead)?;
+                cmds = resume(model, item, *playhead, diagrams)?;
             } else if playhead.time > Time::ZERO {
                 playback::update::return_to(model, *playhead);
             }
@@ -130,7 +132,7 @@ pub fn update(model: &mut Model, msg: &DraftMsg, open_diagram: OpenDiagram) -> O
 /// A draft for which all chunks have loaded, so that opening it can't stop halfway.
 struct Decoded {
     work: Work,
-    /// `None` if its run no longer opens.
+    /// `None` for a diagram, or if its run no longer opens.
     scenario: Option<ValidScenario>,
     notes_of: Option<ValidScenario>,
     edits: EditHistory,
@@ -146,7 +148,7 @@ fn decode(item: &Item) -> Result<Option<Decoded>, &'static File> {
 }
 
 /// Opens a draft from a list, in a new entry of the browser's history.
-fn open(model: &mut Model, item: &Item, open_diagram: OpenDiagram) -> Outcome {
+fn open(model: &mut Model, item: &Item, diagrams: Diagrams) -> Outcome {
     let Some(draft) = decode(item)? else { return Ok(Vec::new()) };
 
     // Among the runs of one visit, the open run and the earlier one change places.
@@ -158,10 +160,7 @@ fn open(model: &mut Model, item: &Item, open_diagram: OpenDiagram) -> Outcome {
     earlier.retain(|known| !is_it(known));
     let left = present_version(model).map(|version| (version, steps::of(&model.edits)));
 
-    let mut cmds = match Destination::of(&draft.work.run) {
-        Destination::Diagram => open_diagram?(model, &draft.work.run),
-        _ => open_run(model, &draft.work)?,
-    };
+    let mut cmds = open_run(model, &draft.work, diagrams)?;
     if model.notices.problem.is_some() {
         return Ok(cmds);
     }
@@ -176,15 +175,32 @@ fn open(model: &mut Model, item: &Item, open_diagram: OpenDiagram) -> Outcome {
     Ok(cmds)
 }
 
-/// Goes on with the draft of the entry whose address has just opened.
-fn resume(model: &mut Model, item: &Item, playhead: Moment) -> Outcome {
+/// Opens the draft of an entry whose address holds no run.
+fn reopen(model: &mut Model, item: &Item, diagrams: Diagrams) -> Outcome {
     let Some(draft) = decode(item)? else { return Ok(Vec::new()) };
+    search::update::leave(model);
+    let mut cmds = open_run(model, &draft.work, diagrams)?;
+    if model.notices.problem.is_none() {
+        let playhead = draft.work.playhead();
+        cmds.extend(restore(model, item, draft, playhead));
+        // It may have been shortened since, in another entry.
+        cmds.push(Cmd::ShowLink);
+    }
+    Ok(cmds)
+}
+
+/// Goes on with the draft of the entry whose address has just opened.
+fn resume(model: &mut Model, item: &Item, playhead: Moment, diagrams: Diagrams) -> Outcome {
+    let Some((draft, open)) = decode(item)?.zip(model.document()) else { return Ok(Vec::new()) };
 
     // The draft may have been edited since, in another entry.
-    let open = model.run().and_then(|run| run.whole.as_ref());
+    let is_edited = match steps::diagram_of(&draft.work) {
+        Some(diagram) => open.diagram() != Some(&diagram),
+        None => draft.scenario.is_some() && draft.scenario != open.scenario,
+    };
     let mut cmds = Vec::new();
-    if draft.scenario.is_some() && draft.scenario.as_ref() != open {
-        cmds = open_run(model, &draft.work)?;
+    if is_edited {
+        cmds = open_run(model, &draft.work, diagrams)?;
         cmds.push(Cmd::ShowLink);
     }
 
@@ -192,7 +208,11 @@ fn resume(model: &mut Model, item: &Item, playhead: Moment) -> Outcome {
     Ok(cmds)
 }
 
-fn open_run(model: &mut Model, work: &Work) -> Outcome {
+fn open_run(model: &mut Model, work: &Work, diagrams: Diagrams) -> Outcome {
+    if let Some(diagram) = steps::diagram_of(work) {
+        return Ok((diagrams?.open)(model, &diagram));
+    }
+
     let cmds = if work.run.starts_with('{') {
         import_export::open_file(model, &work.run)?
     } else {
@@ -208,14 +228,8 @@ fn open_run(model: &mut Model, work: &Work) -> Outcome {
 /// Gives the draft's run, which is open, all that its link lacks.
 fn restore(model: &mut Model, item: &Item, draft: Decoded, playhead: Moment) -> Vec<Cmd> {
     let Decoded { work, notes_of, edits, .. } = draft;
-    let Some(scenario) = model.run().and_then(|run| run.whole.clone()) else {
-        // A diagram that has been edited in another entry since is not to be overwritten.
-        if model.text.last.as_ref().is_some_and(|text| text.link == work.run) {
-            go_on_with(model, item);
-        }
-        return Vec::new();
-    };
-    model.restore(steps::document_of(&work, scenario, notes_of));
+    let Some(open) = model.document() else { return Vec::new() };
+    model.restore(steps::document_of(&work, open.scenario, notes_of));
     model.edits = edits;
     // The link may have been narrated already, as a run that is no sandbox and has no edits.
     model.story.told = None;

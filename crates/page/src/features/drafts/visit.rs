@@ -2,14 +2,17 @@
 
 use std::rc::Rc;
 
+use crate::features::diagram::functions::Diagrams;
 use crate::features::drafts::screen::Screen;
+use crate::features::drafts::unsaved::{is_unsaved, is_users_unsaved};
 use crate::features::edits::update::present_version;
 use crate::features::open::open_fresh;
 use crate::features::search;
 use crate::state::drafts::Item;
 use crate::state::edits::{EditHistory, Version};
 use crate::state::model::{Model, Place};
-use crate::state::msg::Cmd;
+use crate::state::msg::Outcome;
+use crate::state::options::Options;
 
 pub struct Visit {
     version: Version,
@@ -21,7 +24,7 @@ pub struct Visit {
 }
 
 impl Visit {
-    /// The present visit, if the page shows the run of a scenario.
+    /// The present visit, if the page shows a diagram or the run of a scenario.
     pub fn of(model: &Model) -> Option<Visit> {
         if model.place != Place::Run {
             return None;
@@ -36,10 +39,22 @@ impl Visit {
         })
     }
 
-    pub fn resume(self, model: &mut Model) -> Vec<Cmd> {
+    /// Whether it has work that would be gone with this tab's memory.
+    pub fn is_at_risk(&self, options: &Options) -> bool {
+        let mut earlier = self.edits.earlier.iter();
+        self.unsaved.as_ref().is_some_and(|open| is_users_unsaved(open, options))
+            || earlier.any(|draft| is_unsaved(draft, options))
+    }
+
+    pub fn resume(self, model: &mut Model, diagrams: Diagrams) -> Outcome {
         model.notices.begin_navigation();
         search::update::leave(model);
-        let cmds = open_fresh(model, self.version.document.scenario.clone(), None);
+        let document = &self.version.document;
+        let cmds = match &document.scenario {
+            Some(scenario) => open_fresh(model, scenario.clone(), None),
+            None => (diagrams?.open)(model, document.diagram().unwrap_or_default()),
+        };
+
         model.edits = self.edits;
         model.playback.length = self.version.length;
         self.screen.show(model, self.version.playhead);
@@ -47,6 +62,6 @@ impl Visit {
         model.restore(self.version.document);
         model.drafts.open = self.saved;
         model.drafts.unsaved = self.unsaved;
-        cmds
+        Ok(cmds)
     }
 }

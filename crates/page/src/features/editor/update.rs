@@ -309,8 +309,8 @@ fn own_run(model: &Model, scripts: &Scripts, text: &str) -> Option<Scenario> {
     }
     let draft = model.editor.draft.as_deref().filter(|draft| draft.running == text);
     let is_given = draft.is_none_or(|draft| draft.hidden > 0);
-    match model.edits.undo.first() {
-        Some(first) if is_given => (scripts.with_text)(&first.document.scenario, text).ok(),
+    match model.edits.first_scenario() {
+        Some(first) if is_given => (scripts.with_text)(first, text).ok(),
         _ => (!model.explorer.has_opened()).then(|| Scenario::clone(present)),
     }
 }

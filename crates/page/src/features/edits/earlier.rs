@@ -18,12 +18,18 @@ pub fn keep(model: &mut Model, version: &Version, steps: String, reason: Reason)
 
 /// Keeps what the edit from `before` to `after` loses: the run to which Redo would have led, and
 /// `before` itself if the edit changes anything up to `watched_until`.
-pub fn keep_lost(model: &mut Model, before: &Version, after: &Scenario, watched_until: Time) {
-    let old = &before.document.scenario;
+pub fn keep_lost(
+    model: &mut Model,
+    before: &Version,
+    after: Option<&Scenario>,
+    watched_until: Time,
+) {
     let mut changed_from = before.playhead.time;
     // A fault that has just been made stands a microsecond before the playhead, and is still being
     // shaped, as the side of a partition is.
-    if let Some(at) = first_lost_input(old, after) {
+    if let Some((old, new)) = before.document.scenario.as_ref().zip(after)
+        && let Some(at) = first_lost_input(old, new)
+    {
         changed_from = changed_from.min(at + 1);
     }
     if changed_from < watched_until {
@@ -36,9 +42,9 @@ pub fn keep_lost(model: &mut Model, before: &Version, after: &Scenario, watched_
     let undone = &last.document;
     let is_made_again = between.is_empty()
         && !undone.has_writing()
-        && undone
-            .scenario
-            .eq_ignoring_names(&Scenario { until: undone.scenario.until, ..after.clone() });
+        && undone.scenario.as_ref().zip(after).is_some_and(|(undone, after)| {
+            undone.eq_ignoring_names(&Scenario { until: undone.until, ..after.clone() })
+        });
     if !is_made_again {
         // Redo's other versions are steps on the way to its last one.
         let way = model.edits.undo.iter().chain([before]).chain(between.iter().rev());

@@ -128,7 +128,7 @@ pub fn known_length(model: &Model, scenario: &Scenario) -> Option<Time> {
     let entry = if model.has_notes() { scenario.base.and_then(catalog::entry) } else { None };
     let original = entry.map(|entry| (entry.make)());
     let earlier = model.edits.undo.iter().rev().filter(|version| !version.length.grows);
-    let earlier = earlier.map(|version| &**version.document.scenario.shared());
+    let earlier = earlier.filter_map(|version| version.document.scenario.as_deref());
     let mut known =
         model.run().map(|run| &**run.edited()).into_iter().chain(earlier).chain(&original);
     known.find(is_same).map(|known| known.until)

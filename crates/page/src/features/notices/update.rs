@@ -38,6 +38,7 @@ pub fn has_work(model: &Model, waiting: Option<&Msg>) -> bool {
         || model.edits.earlier.iter().any(|draft| draft.key.is_empty())
         || (model.editor.draft.is_some() || model.text.unlinked().is_some())
             && model.drafts.open.is_none()
+        || model.drafts.unsaved.is_some() && !model.options.embed
         || model.story.unfinished_note().is_some()
         || model.imported_trace.as_ref().is_some_and(|trace| !trace.is_in_address)
         || model.imported_history.is_some()

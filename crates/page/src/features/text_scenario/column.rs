@@ -17,6 +17,7 @@ use crate::features::editor::column::{reference, tabs};
 use crate::features::editor::field::{Field, Line, Session, field};
 use crate::features::editor::mistakes::line_link;
 use crate::features::editor::width::{self, Width};
+use crate::features::edits::undo;
 use crate::features::sharing::embed_code::block;
 use crate::features::sharing::strings::COPIED;
 use crate::features::text_scenario::language::ScenarioLanguage;
@@ -60,7 +61,13 @@ pub fn column(context: &RenderContext) -> Html {
     };
     let width = Width::of(model);
     let bar = if model.is_diagram() {
-        html! { <><b>{ ui.t(words::MERMAID) }</b>{ reference(ui, DIAGRAM_CHAPTER) }</> }
+        html! {
+            <>
+                <b>{ ui.t(words::MERMAID) }</b>
+                <div class="undo">{ undo::buttons(context) }</div>
+                { reference(ui, DIAGRAM_CHAPTER) }
+            </>
+        }
     } else {
         html! { <>{ tabs(ui, model) }{ reference(ui, CHAPTER) }</> }
     };

@@ -13,8 +13,9 @@ use splitbrain_scenario::text::after_keyword;
 use splitbrain_scenario::text::{Diagnostic, LINK_KEY, link_with_text, text_of_link};
 use splitbrain_scenario::validate::ValidScenario;
 use splitbrain_sim::time::Time;
-use splitbrain_steps::{Source, absent, amend, print};
+use splitbrain_steps::{Source, absent, amend, amend_at_fixed_times, print, with_script};
 
+use crate::features::diagram::functions::{DiagramFunctions, Diagrams};
 use crate::features::drafts::replaced::replaces_most;
 use crate::features::editor::update::DEBOUNCE_MS;
 use crate::features::notices::problems;
@@ -35,20 +36,7 @@ use crate::state::text_scenario::{Origin, ScenarioText, TextMsg};
 /// The name of the user's script in a printed text.
 const SCRIPT_FILE: &str = "own.sb";
 
-/// What Write needs of the chunk that reads Mermaid.
-pub struct DiagramFunctions {
-    /// Replaces the open run with a typed diagram.
-    pub show: fn(&mut Model, &str) -> Vec<Cmd>,
-    /// Returns the line of each step, and the first mistake.
-    pub outline: fn(&str) -> (Vec<u32>, Option<Diagnostic>),
-}
-
-/// `diagrams` has the functions for Mermaid, or the file to fetch for them.
-pub fn update(
-    model: &mut Model,
-    msg: &TextMsg,
-    diagrams: Result<&DiagramFunctions, &'static File>,
-) -> Outcome {
+pub fn update(model: &mut Model, msg: &TextMsg, diagrams: Diagrams) -> Outcome {
     match msg {
         TextMsg::Shown if model.is_diagram() => model.editor.shows_write = true,
         TextMsg::Shown if model.is_imported() => {}
@@ -88,7 +76,14 @@ fn is_about_diagram(model: &Model) -> bool {
 
 /// Draws the typed diagram, and finds the steps and the mistake of its text.
 fn follow_diagram(model: &mut Model, diagrams: &DiagramFunctions) -> Vec<Cmd> {
-    let cmds = model.text.typed.take().map(|text| (diagrams.show)(model, &text));
+    let cmds = model.text.typed.take().map(|text| {
+        let before = edits::update::present_version(model);
+        let cmds = (diagrams.show)(model, &text);
+        if let Some(before) = before.filter(|it| it.document.diagram() != Some(&text)) {
+            edits::update::add_step(model, before, None, Time::ZERO);
+        }
+        cmds
+    });
     if let Some(unread) = model.text.last.clone() {
         let (lines, error) = (diagrams.outline)(&unread.text);
         let reading = Reading::of_diagram(lines, error);
@@ -97,15 +92,21 @@ fn follow_diagram(model: &mut Model, diagrams: &DiagramFunctions) -> Vec<Cmd> {
     cmds.unwrap_or_default()
 }
 
-/// Runs a scenario that has been typed over a diagram. The editor keeps its undo history.
+/// Runs a scenario that has been typed over a diagram.
 fn leave_diagram(model: &mut Model, text: &str) -> Outcome {
     let reading = read(model, text, None)?;
-    let document = model.editor.document;
+    // Undo is to return to the diagram that was drawn before.
+    model.text.typed = None;
+    let before = edits::update::present_version(model);
     if let Some(scenario) = reading.scenario() {
         model.in_same_draft(|model| _ = open_fresh(model, scenario.clone(), None));
         model.show_text();
     }
-    model.editor.document = document;
+
+    if let Some(before) = before {
+        let after = reading.scenario().map(|it| &**it);
+        edits::update::add_step(model, before, after, Time::ZERO);
+    }
     adopt(model, text.into(), reading);
     show_ending(model);
     Ok(vec![Cmd::ShowLink, Cmd::ApplyTheme])
@@ -153,7 +154,7 @@ fn run(model: &mut Model, text: String) -> Outcome {
         && before.document.text.current().is_some_and(|old| replaces_most(&old.text, &text))
     {
         let scenario = before.document.scenario.clone();
-        edits::update::add_step(model, before, &scenario, Time::ZERO);
+        edits::update::add_step(model, before, scenario.as_deref(), Time::ZERO);
     }
     adopt(model, text, reading);
     show_ending(model);
@@ -169,11 +170,18 @@ fn write_edit(model: &mut Model, before: &ValidScenario) -> Outcome {
     };
     absent(&text).map_or(Ok(()), Err)?;
     let source = Source { text: &text, script: script.as_deref(), keys: "" };
-    let Some(text) = amend(source, before, &after) else {
+    let amend = if model.text.keeps_times { amend_at_fixed_times } else { amend };
+    let amended =
+        amend(source, before, &after).map(|text| (text, script.as_deref())).or_else(|| {
+            let (_, edited) = Script::of(&after)?.source()?;
+            Some((with_script(source, (before, &after), SCRIPT_FILE)?, Some(edited)))
+        });
+    let Some((text, script)) = amended else {
         edits::update::leave_text(model);
         return Ok(Vec::new());
     };
-    let reading = read(model, &text, script.as_deref())?;
+
+    let reading = read(model, &text, script)?;
     model.text.edited_run = None;
     if let Some(scenario) = reading.scenario() {
         // The text says how long its run is.

@@ -25,8 +25,7 @@ pub fn page(context: &RenderContext, contexts: &[RenderContext]) -> Html {
     let offered = sheets(context);
 
     // An example or an exercise is opened to be edited, and a shared script to be watched.
-    let opened =
-        model.edits.undo.first().map_or(run.edited(), |first| first.document.scenario.shared());
+    let opened = model.edits.first_scenario().unwrap_or(run.edited());
     let is_example = opened.base.is_some() || opened.params == Default::default();
     let is_users =
         is_example && context.shown_editor().is_some() && !story.waits_at_notes || model.has_test();

@@ -4,6 +4,7 @@ use std::rc::Rc;
 
 use js_sys::{Function, Promise};
 use serde::Serialize;
+use splitbrain_base::chunk::File;
 use splitbrain_base::lang::Lang;
 use splitbrain_presentation::player::Moment;
 use splitbrain_scenario::json::Json;
@@ -17,7 +18,7 @@ use crate::shell::browser::frames::Frames;
 use crate::shell::browser::platform::Browser;
 use crate::shell::browser::script_listeners::ScriptListeners;
 use crate::shell::chunks::tables::Editing;
-use crate::shell::chunks::{self, EDITING, VIEWING, fetch};
+use crate::shell::chunks::{self, EDITING, TEXT, VIEWING, fetch};
 use crate::shell::store::{Store, StoreHandle};
 use crate::state::edits::EditMsg;
 use crate::state::experiments::ShownExperiment;
@@ -86,7 +87,7 @@ pub fn install(window: &Window, store: &StoreHandle, browser: &Rc<Browser>) {
     let shared = store.clone();
     add::<dyn Fn() -> Promise, _>(&api, "getScenario", move || {
         let store = shared.clone();
-        with_editing(move |editing| {
+        with_editing(None, move |editing| {
             let text = (editing.scenario_file)(&store.model())?;
             js_sys::JSON::parse(&text).map_err(|_| "this scenario cannot be written".to_string())
         })
@@ -94,7 +95,9 @@ pub fn install(window: &Window, store: &StoreHandle, browser: &Rc<Browser>) {
     let shared = store.clone();
     add::<dyn Fn(JsValue) -> Promise, _>(&api, "inject", move |fault: JsValue| {
         let (store, text) = (shared.clone(), json_text(&fault));
-        with_editing(move |editing| {
+        // The link is to have the fault in its text as soon as the promise settles.
+        let for_text = store.model().text.is_written().then_some(TEXT.file);
+        with_editing(for_text, move |editing| {
             store.dispatch(Msg::Playback(PlaybackMsg::RestLeft));
             let act = (editing.fault)(&store.model(), &text)?;
             store.dispatch(act);
@@ -128,9 +131,12 @@ pub fn json_text(value: &JsValue) -> String {
     js_sys::JSON::stringify(value).ok().and_then(|text| text.as_string()).unwrap_or_default()
 }
 
-/// Returns a promise that loads the chunks `viewing` and `editing`, and settles with the result of
-/// `work`.
-fn with_editing(work: impl Fn(&Editing) -> Result<JsValue, String> + 'static) -> Promise {
+/// Returns a promise that loads the chunks `viewing` and `editing` and any `extra` one, and settles
+/// with the result of `work`.
+fn with_editing(
+    extra: Option<&'static File>,
+    work: impl Fn(&Editing) -> Result<JsValue, String> + 'static,
+) -> Promise {
     let work = Rc::new(work);
     Promise::new(&mut |resolve, reject| {
         let work = work.clone();
@@ -146,7 +152,11 @@ fn with_editing(work: impl Fn(&Editing) -> Result<JsValue, String> + 'static) ->
                 Err(why) => reject.call1(&JsValue::UNDEFINED, &js_sys::Error::new(&why)),
             };
         };
-        fetch(VIEWING.file, move |_| fetch(EDITING.file, settle));
+        let fetch_extra = move |whole| match extra {
+            Some(file) => fetch(file, settle),
+            None => settle(whole),
+        };
+        fetch(VIEWING.file, move |_| fetch(EDITING.file, fetch_extra));
     })
 }
 

@@ -199,12 +199,9 @@ fn visits(window: &Window, store: &Rc<Store>, browser: &Rc<Browser>) {
         let store = store.clone();
         on(window, kind, move |event: Event| {
             let is_leaving = kind != "click" || is_within(&event, "a");
-            if is_leaving && let Some(editing) = EDITING.get() {
-                (editing.visits.before_leaving)(&store);
-            }
-            // Only this tab holds a pasted history, so the browser is to ask before it is lost.
-            let history = store.model().imported_history.clone();
-            if kind == "beforeunload" && history.is_some_and(|page| page.borrow().is_pasted()) {
+            let (true, Some(editing)) = (is_leaving, EDITING.get()) else { return };
+            (editing.visits.before_leaving)(&store);
+            if kind == "beforeunload" && (editing.visits.is_work_at_risk)(&store) {
                 event.prevent_default();
             }
         });

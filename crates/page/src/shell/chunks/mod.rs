@@ -30,6 +30,7 @@ use splitbrain_presentation::player::LocalizedText;
 use splitbrain_search::glossary::{anchor_of, definition, mentions};
 
 use crate::features::comparison::{self, side_rows};
+use crate::features::diagram::functions::{DiagramFunctions, Diagrams};
 use crate::features::sharing::props::ShareProps;
 use crate::features::sharing::{gif_encoder, import_export};
 use crate::features::{
@@ -129,6 +130,7 @@ chunk! {
             title_menu: story::menu::menu,
             script_examples: editor::examples::links,
             kept_notice: features::drafts::earlier::notice,
+            unsaved_warning: features::drafts::unsaved::warning,
             protocol_menu: story::menu::under_protocol,
             rival: comparison::rivals::button,
             explanation: features::panels::explanation::with_assumptions,
@@ -173,16 +175,14 @@ chunk! {
             update: visits::update,
             follow: visits::follow,
             before_leaving: visits::before_leaving,
+            is_work_at_risk: visits::is_work_at_risk,
         },
-        drafts: |model, msg| {
-            let open_diagram = loaded(&MERMAID).map(|chunk| chunk.open_link);
-            features::drafts::update::update(model, msg, open_diagram)
-        },
+        drafts: |model, msg| features::drafts::update::update(model, msg, diagrams()),
         present: |model| {
             story::writing::update::after_draft(model, story::update::switch_presentation)
         },
         editor: |model, msg| editor::update::update(model, msg.clone()),
-        edits: |model, msg| edits::update::update(model, msg.clone()),
+        edits: |model, msg| edits::update::update(model, msg.clone(), diagrams()),
         explorer: |model, msg| explorer::update::update(model, msg.clone()),
         export: |model, msg| {
             let of_trace = TRACE_IMPORT.get().map(|chunk| chunk.export);
@@ -292,6 +292,7 @@ chunk! {
         link: servers::state::link,
         address: |model| servers::state::shown(model).map(|it| it.address().to_string()),
         follow: servers::visit::follow,
+        is_unsaved: servers::visit::is_unsaved,
     };
 
     pub static TRACE_IMPORT: TraceImport = "trace_import" of TraceImport {
@@ -315,7 +316,8 @@ chunk! {
         view: features::diagram::view::view,
         open_link: features::diagram::open::link,
         open_text: features::diagram::open::text,
-        writing: features::text_scenario::update::DiagramFunctions {
+        writing: DiagramFunctions {
+            open: features::diagram::open::open,
             show: features::diagram::open::typed,
             outline: features::diagram::open::outline,
         },
@@ -334,10 +336,7 @@ chunk! {
         open: features::text_scenario::open::for_editing,
         load: features::text_scenario::open::for_reading,
         open_example: features::text_scenario::open::example,
-        update: |model, msg| {
-            let diagrams = loaded(&MERMAID).map(|chunk| &chunk.writing);
-            features::text_scenario::update::update(model, msg, diagrams)
-        },
+        update: |model, msg| features::text_scenario::update::update(model, msg, diagrams()),
         experiment: features::text_scenario::update::experiment,
     };
 
@@ -558,4 +557,8 @@ pub fn loaded_styles() -> [Option<Css>; 12] {
         FIGURE.get().map(|chunk| chunk.styles),
         VIEWING.get().map(|chunk| chunk.styles),
     ]
+}
+
+pub fn diagrams() -> Diagrams {
+    loaded(&MERMAID).map(|chunk| &chunk.writing)
 }

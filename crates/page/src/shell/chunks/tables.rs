@@ -13,10 +13,10 @@ use splitbrain_presentation::playback::deferred::{Analysis, Examination, Inspect
 use splitbrain_presentation::player::{LocalizedText, Picture, Player};
 use splitbrain_scenario::scenario::Scenario;
 
+use crate::features::diagram::functions::DiagramFunctions;
 use crate::features::lanes::next_break::NextBreak;
 use crate::features::sharing::exports::ExportTrace;
 use crate::features::sharing::import_export::WriteLink;
-use crate::features::text_scenario::update::DiagramFunctions;
 use crate::shell::host_events::{HostEvent, HostSnapshot};
 use crate::shell::keyboard::Press;
 use crate::shell::store::Store;
@@ -89,7 +89,7 @@ pub struct Editing {
     pub drafts: fn(&mut Model, &DraftMsg) -> Outcome,
     pub present: Action,
     pub editor: Route<editor::EditorMsg>,
-    pub edits: Route<edits::EditMsg>,
+    pub edits: fn(&mut Model, &edits::EditMsg) -> Outcome,
     pub explorer: Route<explorer::ExplorerMsg>,
     pub export: fn(&mut Model, &sharing::ExportMsg) -> Outcome,
     pub faults: Route<faults::FaultMsg>,
@@ -117,6 +117,7 @@ pub struct VisitFunctions {
     pub update: fn(&Store, Msg) -> Vec<Cmd>,
     pub follow: fn(&Store) -> Option<Msg>,
     pub before_leaving: fn(&Store),
+    pub is_work_at_risk: fn(&Store) -> bool,
 }
 
 pub struct FullPage {
@@ -165,6 +166,7 @@ pub struct Servers {
     pub link: fn(&Model) -> Option<String>,
     pub address: fn(&Model) -> Option<String>,
     pub follow: fn(&mut Model, &dyn Platform) -> Option<Msg>,
+    pub is_unsaved: fn(&Model) -> bool,
 }
 
 pub struct TraceImport {

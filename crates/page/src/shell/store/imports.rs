@@ -41,6 +41,15 @@ pub fn follow(store: &impl Host) {
     }
 }
 
+/// Whether the open file is gone with this tab's memory, or was pasted and is gone with the tab.
+pub fn is_at_risk(store: &impl Host) -> bool {
+    let Some(platform) = store.platform() else { return false };
+    let is_stored = |id| platform.session_storage().keys().contains(&key(id, "content"));
+    let history = store.model().borrow().imported_history.clone();
+    history.is_some_and(|page| page.borrow().is_pasted())
+        || open_file(store).is_some() && !entry_id(&*platform).is_some_and(is_stored)
+}
+
 /// Reopens the file of the entry that the browser has moved to. `None` if the entry has none, or if
 /// the code that reads it has yet to load.
 pub fn resume(store: &impl Host, payload: &str) -> Option<Vec<Cmd>> {

@@ -17,9 +17,10 @@ use splitbrain_render::destination::HISTORY;
 use splitbrain_sim::time::Time;
 use yew::{Callback, Html};
 
+use crate::features::diagram::functions::Diagrams;
 use crate::features::{notices, playback};
 use crate::shell::chunks::wanted::{chunks_ahead, missing_chunks};
-use crate::shell::chunks::{LANES, TRACE_IMPORT, VIEWING, fetch};
+use crate::shell::chunks::{LANES, SERVERS, TRACE_IMPORT, VIEWING, diagrams, fetch};
 use crate::shell::router;
 use crate::shell::store::tasks::Tasks;
 use crate::state::edits::EditMsg;
@@ -360,6 +361,14 @@ impl visits::Host for Store {
 
     fn file_of(&self, trace: &ImportedTrace) -> Option<ImportedFile> {
         Some((TRACE_IMPORT.get()?.file)(trace))
+    }
+
+    fn diagrams(&self) -> Diagrams {
+        diagrams()
+    }
+
+    fn has_unsaved_form(&self) -> bool {
+        SERVERS.get().is_some_and(|servers| (servers.is_unsaved)(&self.model()))
     }
 
     fn reopen_at(&self, address: &str) -> Option<imports::Reopen> {

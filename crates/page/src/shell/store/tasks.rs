@@ -15,6 +15,7 @@ use crate::shell::chunks::{EDITING, SERVERS, address_of_import};
 use crate::shell::store::Store;
 use crate::shell::store::draw_queue::{self, DrawQueue};
 use crate::shell::store::rest::Rest;
+use crate::state::drafts::DRAFT_ADDRESS;
 use crate::state::model::Place;
 use crate::state::msg::{Cmd, Msg};
 use crate::state::options::Layer;
@@ -302,8 +303,11 @@ fn show_link(store: &Store) {
     }
 
     store.link.take();
-    // The address names no scenario when no link can hold this one.
-    let link = || store.link().and_then(Result::ok).unwrap_or_default().to_string();
+    let link = || match store.link() {
+        Some(Ok(link)) => link.to_string(),
+        Some(Err(_)) if store.model().has_draft_for_address() => DRAFT_ADDRESS.to_string(),
+        _ => String::new(),
+    };
     let payload = address_of_import(&store.model()).unwrap_or_else(link);
     store.run(Cmd::ShowPayload { payload, push: false });
 }

@@ -8,13 +8,15 @@ use std::rc::Rc;
 use splitbrain_presentation::player::Moment;
 use splitbrain_sim::time::Time;
 
+use crate::features::diagram::functions::Diagrams;
 use crate::features::drafts::replaced::Texts;
 use crate::features::drafts::screen::Screen;
 use crate::features::drafts::storage::Work;
+use crate::features::drafts::unsaved::is_users_unsaved;
 use crate::features::drafts::visit::Visit;
-use crate::features::drafts::{earlier, steps, storage, strings, update::work_of};
+use crate::features::drafts::{earlier, steps, storage, update::work_of};
 use crate::shell::store::imports::{self, Imports, Reopen};
-use crate::state::drafts::{DraftMsg, Item, LeftRun, Reason};
+use crate::state::drafts::{DRAFT_ADDRESS, DraftMsg, Item, LeftRun, Reason};
 use crate::state::edits::EditMsg;
 use crate::state::imported_file::ImportedFile;
 use crate::state::imported_trace::ImportedTrace;
@@ -35,6 +37,9 @@ pub trait Host {
     fn link(&self) -> Option<Link>;
     fn update(&self, msg: Msg) -> Vec<Cmd>;
     fn file_of(&self, trace: &ImportedTrace) -> Option<ImportedFile>;
+    fn diagrams(&self) -> Diagrams;
+    /// Whether the storage has refused what the user has entered into a tool's form.
+    fn has_unsaved_form(&self) -> bool;
     /// The function that reopens the file at this address, once its chunk has loaded.
     fn reopen_at(&self, address: &str) -> Option<Reopen>;
 }
@@ -48,8 +53,6 @@ pub struct Visits {
     saved: Option<WorkVersion>,
     /// The last draft that was saved only for its steps, and its document.
     automatic: Option<(u32, Rc<Item>)>,
-    /// The document for which the page has said that it can't be saved.
-    warned_of: Option<u32>,
     pub(super) imports: Imports,
 }
 
@@ -99,10 +102,31 @@ pub fn before_leaving(store: &impl Host) {
     // A command may click a link, and has the model borrowed meanwhile.
     if store.model().try_borrow_mut().is_ok() {
         save(store);
+        save_again(store);
         copy_if_overwritten(store);
         save_screen(store);
     }
     write_entry(store);
+}
+
+/// Whether a reload would lose something, so that the browser is to ask first.
+pub fn is_work_at_risk(store: &impl Host) -> bool {
+    let (model, visits) = (store.model().borrow(), store.visits().borrow());
+    let present = Visit::of(&model);
+    let mut all = present.iter().chain(visits.left.iter().map(|(_, visit)| visit));
+    all.any(|visit| visit.is_at_risk(&model.options))
+        || imports::is_at_risk(store)
+        || store.has_unsaved_form()
+}
+
+/// Offers the storage what it has refused, because the user may have made room since.
+fn save_again(store: &impl Host) {
+    let model = store.model().borrow();
+    let unsaved = model.drafts.unsaved.as_ref();
+    if model.place == Place::Run && unsaved.is_some_and(|it| is_users_unsaved(it, &model.options)) {
+        drop(model);
+        write_draft(store, Author::User);
+    }
 }
 
 /// Gives the open run a draft of its own if another tab or entry has gone on with its draft.
@@ -163,7 +187,8 @@ pub fn update(store: &impl Host, msg: Msg) -> Vec<Cmd> {
         save_screen(store);
         leave(store, id, Visit::of(&store.model().borrow()));
         let resumed = resume(store).or_else(|| imports::resume(store, payload));
-        return resumed.unwrap_or_else(|| store.update(msg));
+        let reopening = draft_at(store, payload).map(|draft| DraftMsg::Reopened(draft).into());
+        return resumed.unwrap_or_else(|| store.update(reopening.unwrap_or(msg)));
     }
 
     // The last edit is not saved yet if its run is still being narrated.
@@ -174,6 +199,9 @@ pub fn update(store: &impl Host, msg: Msg) -> Vec<Cmd> {
     }
     if matches!(msg, Msg::Draft(DraftMsg::KeepAsked)) {
         copy_open_run(store);
+    }
+    if matches!(msg, Msg::DialogClosed) {
+        save_again(store);
     }
 
     let before = Visit::of(&store.model().borrow());
@@ -187,6 +215,15 @@ pub fn update(store: &impl Host, msg: Msg) -> Vec<Cmd> {
     }
     keep_left_runs(store);
     cmds
+}
+
+/// The draft of the entry that the browser has moved to, if its address holds no run.
+fn draft_at(store: &impl Host, payload: &str) -> Option<Rc<Item>> {
+    if payload.trim_prefix('#') != DRAFT_ADDRESS {
+        return None;
+    }
+    let platform = store.platform()?;
+    storage::get(&*platform, &Entry::read(&*platform)?.draft_key)
 }
 
 /// Applies a message. If it replaces most of a text, the draft stays as it is and a new one begins.
@@ -234,7 +271,11 @@ fn leave(store: &impl Host, id: Option<u64>, visit: Option<Visit>) {
     let visits = &mut *store.visits().borrow_mut();
     visits.left.extend(id.zip(visit));
     if visits.left.len() > LEFT_MAX {
-        visits.left.remove(0);
+        let options = &store.model().borrow().options;
+        let oldest_saved = visits.left.iter().position(|(_, visit)| !visit.is_at_risk(options));
+        if let Some(index) = oldest_saved {
+            visits.left.remove(index);
+        }
     }
 }
 
@@ -243,8 +284,10 @@ fn resume(store: &impl Host) -> Option<Vec<Cmd>> {
     let id = entry_id(&*store.platform()?)?;
     let visits = &mut *store.visits().borrow_mut();
     let index = visits.left.iter().position(|(left, _)| *left == id)?;
+    let (_, visit) = visits.left.remove(index);
+    let cmds = visit.resume(&mut store.model().borrow_mut(), store.diagrams()).ok()?;
     visits.present = Some(id);
-    Some(visits.left.remove(index).1.resume(&mut store.model().borrow_mut()))
+    Some(cmds)
 }
 
 /// Saves the work and an imported file. Returns the message that restores what the entry of a run
@@ -285,7 +328,8 @@ enum Author {
     Page,
 }
 
-/// Writes the draft if the user has changed anything, or if Undo leads anywhere.
+/// Writes the draft if the user has changed anything, if the address can't hold what is open, or if
+/// Undo leads anywhere.
 fn save(store: &impl Host) {
     let model = store.model().borrow();
     let version = WorkVersion {
@@ -303,10 +347,13 @@ fn save(store: &impl Host) {
         model.drafts.untouched == Some(version.changes) && version.note == saved_note();
     // Such as a lesson's step, or the original run after it has been restored.
     let has_unsaved_steps = present.is_none() && !model.edits.undo.is_empty();
+    let is_only_here = present.is_none()
+        && model.has_draft_for_address()
+        && store.link().is_some_and(|link| link.is_err());
     store.visits().borrow_mut().saved = Some(version);
     drop(model);
 
-    if !is_untouched {
+    if !is_untouched || is_only_here {
         store.model().borrow_mut().drafts.untouched = None;
         write_draft(store, Author::User);
     } else if has_unsaved_steps {
@@ -314,7 +361,7 @@ fn save(store: &impl Host) {
     }
 }
 
-/// Writes the open run and its steps to its draft, or says that they can't be written.
+/// Writes the open run and its steps to its draft, which stays in memory if the storage refuses it.
 fn write_draft(store: &impl Host, author: Author) {
     let Some(platform) = store.platform() else { return };
     let link = store.link().and_then(Result::ok);
@@ -344,9 +391,6 @@ fn write_draft(store: &impl Host, author: Author) {
         model.drafts.open = Some(item);
     } else {
         model.drafts.unsaved = Some(item);
-        if visits.warned_of.replace(document) != Some(document) {
-            model.notices.banner = Some(strings::not_saved());
-        }
     }
 
     drop((model, visits));

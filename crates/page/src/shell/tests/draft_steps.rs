@@ -146,7 +146,7 @@ fn old_steps_make_room_for_a_draft() {
     let profile = Rc::<Profile>::default();
     let page = Page::open_in(&profile, "paxos.peace");
     for start in ["paxos.sandbox", "commit.transfer"] {
-        (1..=4).for_each(|ms| crash(&page, ms, 2));
+        (1..=4).for_each(|node| crash(&page, node.into(), node));
         page.follow(start);
     }
     let used = profile.items.borrow().values().map(String::len).sum();
@@ -155,7 +155,7 @@ fn old_steps_make_room_for_a_draft() {
     crash(&page, 10, 1);
     let drafts = storage::all(&*page.platform);
     let steps = Vec::from_iter(drafts.iter().map(|(item, _)| item.steps.lines().count()));
-    assert_eq!((steps, page.model().notices.banner.clone()), (vec![1, 4, 0], None));
+    assert_eq!((steps, page.asks_before_unload()), (vec![1, 4, 0], false));
 
     // Steps are not given up for a draft that would not fit anyway.
     let keys = profile.keys();

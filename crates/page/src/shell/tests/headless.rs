@@ -82,6 +82,12 @@ impl Page {
         Page::load(self.platform)
     }
 
+    /// Begins to reload or close the tab, and returns whether the browser asks first.
+    pub fn asks_before_unload(&self) -> bool {
+        visits::before_leaving(&*self.store.0);
+        visits::is_work_at_risk(&*self.store.0)
+    }
+
     /// Clicks a link.
     pub fn follow(&self, payload: &str) {
         visits::before_leaving(&*self.store.0);
@@ -109,6 +115,7 @@ impl Page {
         progress::load(&mut model, &*platform.profile);
         let store = StoreHandle::new(model);
         let (payload, _) = platform.entry();
+        platform.timers.take();
         platform.store.replace(Rc::downgrade(&store.0));
         store.0.set_platform(PlatformHandle(platform.clone()), SurfaceHandle(platform.clone()));
         let sides = (0..ROWS_MAX).map(|side| (DerivedState::default(), callbacks(&store, side)));
@@ -265,6 +272,8 @@ fn Root(props: &html::ChildrenProps) -> Html {
 pub struct Profile {
     pub items: RefCell<BTreeMap<String, String>>,
     pub is_full: Cell<bool>,
+    /// Whether it can't even be read.
+    pub is_blocked: Cell<bool>,
     /// The most bytes of all values, if there is a limit.
     pub quota: Cell<Option<usize>>,
     ids: Cell<u64>,
@@ -279,16 +288,20 @@ impl Profile {
 
 impl Storage for Profile {
     fn keys(&self) -> Vec<String> {
-        self.items.borrow().keys().cloned().collect()
+        if self.is_blocked.get() {
+            Vec::new()
+        } else {
+            self.items.borrow().keys().cloned().collect()
+        }
     }
     fn get(&self, key: &str) -> Option<String> {
-        self.items.borrow().get(key).cloned()
+        if self.is_blocked.get() { None } else { self.items.borrow().get(key).cloned() }
     }
     fn set(&self, key: &str, value: &str) -> bool {
         let mut items = self.items.borrow_mut();
         let others = || items.iter().filter(|it| it.0 != key).map(|it| it.1.len()).sum::<usize>();
         let is_over = self.quota.get().is_some_and(|quota| others() + value.len() > quota);
-        if self.is_full.get() || is_over {
+        if self.is_full.get() || self.is_blocked.get() || is_over {
             return false;
         }
         items.insert(key.into(), value.into());

@@ -5,9 +5,11 @@ use std::fs;
 
 use serde_json::{Value, json};
 use splitbrain_base::lang::LocalizedText;
+use splitbrain_scenario::link::PAYLOAD_BYTES_MAX;
 use splitbrain_scenario::text::link_with_text;
 use splitbrain_sim::fault::Fault;
 use splitbrain_sim::protocol::NodeId;
+use splitbrain_testkit::chance::Chance;
 use splitbrain_testkit::repo_path;
 
 use super::headless::Page;
@@ -36,6 +38,13 @@ pub fn type_text(page: &Page, text: &str) {
     page.send(TextMsg::Shown);
     page.send(TextMsg::Written { text: text.into() });
     page.rest();
+}
+
+/// One word that no link can hold, because it doesn't compress.
+pub fn noise(seed: u64) -> String {
+    let mut chance = Chance::new(seed);
+    let letters = Vec::from_iter(('a'..='z').chain('A'..='Z').chain('0'..='9'));
+    String::from_iter((0..PAYLOAD_BYTES_MAX + 4_000).map(|_| *chance.pick(&letters)))
 }
 
 /// A file in `tests/compat/`.

@@ -7,7 +7,7 @@ use splitbrain_servers::link::ADDRESS;
 
 use crate::state::model::{Model, Place};
 use crate::state::msg::Msg;
-use crate::tools::servers::state::{Field, Servers, ServersMsg, Visit};
+use crate::tools::servers::state::{Field, Servers, ServersMsg, Visit, shown};
 use crate::tools::servers::strings as words;
 use crate::ui::platform::{Platform, Storage};
 
@@ -43,6 +43,11 @@ pub fn follow(model: &mut Model, platform: &dyn Platform) -> Option<Msg> {
         }
     }
     None
+}
+
+/// Whether the storage has refused something that the user has entered into the open form.
+pub fn is_unsaved(model: &Model) -> bool {
+    shown(model).is_some_and(|servers| servers.has_warned)
 }
 
 fn begin(servers: &mut Servers, platform: &dyn Platform) -> Msg {
