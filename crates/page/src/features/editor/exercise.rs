@@ -38,7 +38,7 @@ pub fn exercise(context: &RenderContext, script: &str) -> Html {
     let is_searched = !is_changed && is_searched(&model.explorer);
     let verdict = is_searched.then(|| verdict(&model.explorer, script, holds(&checks)));
     let is_searching = model.explorer.search().is_some_and(|task| !task.report.outcome.is_over());
-    let next_step = if awaits_check(context) { words::CHECK_NOW } else { words::EDIT_SCRIPT };
+    let awaits_edit = ui.editable && !is_searching && !awaits_check(context);
     let is_proved = verdict == Some(words::SOLVED);
     let was_solved = run.edited().base.is_some_and(|id| has_seen(&model.gallery.seen, id));
 
@@ -51,6 +51,16 @@ pub fn exercise(context: &RenderContext, script: &str) -> Html {
                 }
             </h2>
             <p>{ question.get(ui.lang).to_string() }</p>
+            <p class={classes!("solved", (!is_proved).then_some("unproved"))} role="status">
+                if let Some(verdict) = verdict {
+                    { if is_proved { "✓ " } else { "" } }{ ui.t(verdict) }
+                } else if awaits_edit {
+                    { ui.t(words::EDIT_SCRIPT) }
+                }
+            </p>
+            if was_solved {
+                { story::exercise::onward(context, "button small") }
+            }
             if draft.is_none() && ui.editable {
                 { context.editing(|views| views.exercise_draft) }
             }
@@ -62,14 +72,7 @@ pub fn exercise(context: &RenderContext, script: &str) -> Html {
                     <p>{ hint.get(ui.lang).to_string() }</p>
                 </details>
             }
-            <p class={classes!("solved", (!is_proved).then_some("unproved"))} role="status">
-                if let Some(verdict) = verdict {
-                    { if is_proved { "✓ " } else { "" } }{ ui.t(verdict) }
-                } else if ui.editable && !is_searching {
-                    { ui.t(next_step) }
-                }
-            </p>
-            if was_solved || run.edited().base.and_then(next_of_path).is_none() {
+            if !was_solved && run.edited().base.and_then(next_of_path).is_none() {
                 { story::exercise::onward(context, "button small") }
             }
         </section>
