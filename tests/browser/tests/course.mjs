@@ -40,7 +40,8 @@ export default [
       await tab.find(".predict button");
 
       await tab.goto(`${BASE}?lang=en#gallery.course`);
-      await tab.click(".of-course a.onward");
+      // A locator waits until the gallery has scrolled to its section.
+      await tab.page.locator(".of-course a.onward").click();
       await tab.click(".restarted a");
       await tab.until("the score", () => document.body.textContent.includes("Right predictions: 1 of 1."));
     },

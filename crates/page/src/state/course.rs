@@ -141,7 +141,11 @@ impl Record {
         let read = |words: &str| words.split(' ').filter_map(Bookmark::parse).collect();
         present.bookmarks = read(&gallery.bookmarks);
         earlier.bookmarks = read(&gallery.earlier_bookmarks);
-        Record { earlier: earlier.is_begun().then(|| Box::new(earlier)), ..present }
+
+        // An attempt that has only opened a lesson has nothing to restore.
+        let has_place = earlier.bookmarks.iter().any(|it| it.stop != Stop::Opening);
+        let is_kept = has_place || earlier.has_results();
+        Record { earlier: is_kept.then(|| Box::new(earlier)), ..present }
     }
 
     /// Whether starting again keeps this attempt in place of the earlier one.

@@ -345,6 +345,7 @@ fn starting_again_can_be_undone() {
     page.send(StoryMsg::CourseRestored);
     page.follow("gallery.course");
     assert_eq!(progress(&page), before);
+    assert_eq!(page.document().count(".restore"), 0);
 
     // What was done since a restart is kept in turn, also over a reload.
     page.send(StoryMsg::CourseRestarted);
