@@ -123,7 +123,7 @@ export default [
       const [, recipe, text] = readFileSync(`${ROOT}docs/embedding.md`, "utf8").match(/```html\n(.*?<pre.*?\n(.*?)<\/pre>.*?)\n```/s);
       await openShare(tab, `input=${encodeURIComponent(text)}`);
       const [copied] = await code(tab, "<pre");
-      assert.equal(copied.replace(tab.origin + BASE, "https://example.org/splitbrain/"), recipe);
+      assert.equal(copied.replaceAll(tab.origin + BASE, "https://example.org/splitbrain/"), recipe);
     },
   },
   {

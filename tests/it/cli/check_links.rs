@@ -36,7 +36,7 @@ fn checked(folder: &PathBuf, more: &[&str]) -> (bool, String) {
 #[test]
 fn a_link_whose_text_has_an_error_is_broken() {
     let text = "scenario commit n=2\nC1: transfer 30 from Checking to Savings\n";
-    let sealed = printed(&["link", "encode", "commit?n=2&q=0-0-t1a2b30"]);
+    let sealed = printed(&["link", "encode", "commit?n=2&q=0-0-t1a2b30"], "");
     for (step, holds) in [("", true), ("crahs C1", false), ("crash C7", false)] {
         let link = link_with_text(sealed.trim(), &format!("{text}{step}\n"));
         let html = format!("<split-brain run=\"{}\"></split-brain>", link.replace('&', "&amp;"));
