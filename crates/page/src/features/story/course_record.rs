@@ -3,10 +3,8 @@
 use splitbrain_sim::time::Time;
 
 use crate::features::gallery::progress::{self, BOOKMARKS_KEY, EARLIER_BOOKMARKS_KEY};
-use crate::features::open::show_gallery;
 use crate::features::story::giveaway::shows_answer;
 use crate::state::course::{Answer, Bookmark, Lesson, RESTART, RESTORE, Record, Stop};
-use crate::state::gallery::COURSE;
 use crate::state::model::Model;
 use crate::state::msg::Cmd;
 
@@ -96,11 +94,6 @@ pub fn restore(model: &mut Model) -> Vec<Cmd> {
     let mut cmds = progress::append(model, RESTORE);
     cmds.push(store_earlier_bookmarks(model, model.gallery.bookmarks.clone()));
     cmds.extend(store_bookmarks(model, earlier));
-
-    // The open lesson would become the place of the restored record.
-    if model.lesson_taken().is_some() {
-        cmds.extend(show_gallery(model, COURSE));
-    }
     cmds
 }
 

@@ -10,10 +10,11 @@ use splitbrain_scenario::challenge::{ChallengeStatus, judge};
 use splitbrain_sim::time::Time;
 
 use crate::features::gallery::progress;
-use crate::features::open::choose_pace;
+use crate::features::open::{choose_pace, show_gallery};
 use crate::features::playback;
 use crate::features::story::approach::{Stop, next_stop};
 use crate::features::story::{answer, course_record, narrator, prediction, strings as words};
+use crate::state::gallery::COURSE;
 use crate::state::model::{Model, Place};
 use crate::state::msg::Cmd;
 use crate::state::panels::Sheet;
@@ -116,7 +117,7 @@ pub fn update(model: &mut Model, msg: StoryMsg) -> Vec<Cmd> {
         StoryMsg::AllShown => show_all(model),
         StoryMsg::LessonResumed { at } => model.gallery.resumes_at = Some(at),
         StoryMsg::CourseRestarted => return course_record::restart(model),
-        StoryMsg::CourseRestored => return course_record::restore(model),
+        StoryMsg::CourseRestored => return restore_course(model),
         StoryMsg::NotePicked { index } => show_note(model, index),
         StoryMsg::PresentationSwitched => return switch_presentation(model),
         StoryMsg::StartedAgain => {
@@ -137,6 +138,16 @@ pub fn update(model: &mut Model, msg: StoryMsg) -> Vec<Cmd> {
         }
     }
     Vec::new()
+}
+
+/// Brings the earlier attempt at the course back, and leaves the open lesson, which would become
+/// its place.
+fn restore_course(model: &mut Model) -> Vec<Cmd> {
+    let mut cmds = course_record::restore(model);
+    if model.lesson_taken().is_some() {
+        cmds.extend(show_gallery(model, COURSE));
+    }
+    cmds
 }
 
 /// Goes on, unless this is a further click that was meant for Continue, and has hit Skip.
