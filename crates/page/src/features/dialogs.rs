@@ -28,7 +28,7 @@ fn share(model: &mut Model) -> Vec<Cmd> {
 }
 
 fn show(model: &mut Model, dialog: Dialog) -> Vec<Cmd> {
-    model.playback.playing = false;
+    model.playback.pause();
     model.selection.menu = None;
     model.copied = None;
     model.gif = None;

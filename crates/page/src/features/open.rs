@@ -95,7 +95,9 @@ pub fn play_if_bare(model: &mut Model, name: &str) {
         && !run.scenario.story.tells()
         && name != OWN;
     if is_bare && model.layer() == Layer::Full && !model.options.embed {
-        model.playback.playing |= run.playhead.time == Time::ZERO && !model.reduced_motion();
+        if run.playhead.time == Time::ZERO && !model.reduced_motion() {
+            model.playback.play();
+        }
         model.story.is_bare = true;
     }
 }
@@ -117,7 +119,7 @@ pub fn show_gallery(model: &mut Model, section: &str) -> Vec<Cmd> {
         cmds.push(Cmd::ScrollToTop);
     }
     model.place = Place::Gallery;
-    model.playback.playing = false;
+    model.playback.pause();
     model.notices.problem = None;
     cmds
 }
@@ -139,7 +141,7 @@ pub fn fail(
     arrived: Option<(usize, usize)>,
     payload: &str,
 ) -> Vec<Cmd> {
-    model.playback.playing = false;
+    model.playback.pause();
     let title = problems::not_opened();
     let payload = payload.to_string();
     model.notices.problem =
@@ -204,7 +206,7 @@ pub fn reset_session(model: &mut Model, made: Option<Provenance>) -> Vec<Cmd> {
     model.selection.tool = Tool::Select;
     model.selection.logs = Default::default();
 
-    model.playback.playing = false;
+    model.playback.pause();
     model.playback.length = RunLength::default();
     model.grid = Default::default();
     model.ring.viewer = None;
@@ -238,7 +240,7 @@ pub fn reset_session(model: &mut Model, made: Option<Provenance>) -> Vec<Cmd> {
     }
 
     model.story.reset(opened);
-    model.playback.is_held = model.reduced_motion() || model.editor.shows_write;
+    model.playback.set_held(model.reduced_motion() || model.editor.shows_write);
     model.provenance = made;
     model.playback.watched_until = Time::ZERO;
 

@@ -67,7 +67,7 @@ fn nodes(context: &RenderContext) -> Html {
     let picks_messages = model.selection.tool.is_for_messages()
         || matches!(model.selection.current, Selection::Message(_));
     // A link holds no tool, so Share shows the messages where its reader will see them.
-    let is_aiming = picks_messages && model.playback.is_held && model.sharing.is_none();
+    let is_aiming = picks_messages && model.playback.is_held() && model.sharing.is_none();
     let spread = is_aiming.then(|| Rc::new(aim::spread(picture)));
     let picture = spread.as_ref().unwrap_or(picture);
     // Whoever aims at a message needs all their names.
@@ -130,7 +130,7 @@ fn graph(context: &RenderContext, picture: &Rc<Picture>, told: Option<Vec<u32>>)
         selected_node,
         selected_message,
         cutting: if is_cutting { context.loaded.editing.map(|views| views.cutting) } else { None },
-        playing: model.playback.playing,
+        playing: model.playback.is_playing(),
         glide: context.gliding(|views| views.gliding_messages),
         still: model.reduced_motion(),
         size,
@@ -215,7 +215,7 @@ fn in_proportion(context: &RenderContext, held: Option<HeldLayer>) -> Html {
         named: model.story.named.clone(),
         told: is_at_note.then(|| model.story.messages.clone()),
         time: run.playhead.time.min(until),
-        clock: (model.playback.playing || run.playhead.time > until).then_some(derived.clock),
+        clock: (model.playback.is_playing() || run.playhead.time > until).then_some(derived.clock),
         glide: context.gliding(|views| views.gliding_playhead),
         window: callbacks.window.clone(),
         hue: callbacks.hue.clone(),

@@ -38,7 +38,7 @@ pub fn rows(context: &RenderContext, shared: &SharedTimeline) -> Html {
         whole_until: (!is_page && !hides_future).then_some(end),
         scene_from: if is_page { scene_from(&model.story) } else { None },
         told,
-        is_playing: model.playback.playing,
+        is_playing: model.playback.is_playing(),
         lanes: lane_layer(context),
         open_folds: model.lanes.open_folds.clone(),
         named: model.story.named.clone(),

@@ -124,10 +124,10 @@ fn add_run_events(last: &mut HostSnapshot, model: &Model, run: &Run, events: &mu
         last.ready = true;
         events.push(("ready", position(moment)));
     }
-    if last.playing != model.playback.playing {
-        events.push((if model.playback.playing { "play" } else { "pause" }, position(moment)));
+    if last.playing != model.playback.is_playing() {
+        events.push((if model.playback.is_playing() { "play" } else { "pause" }, position(moment)));
     }
-    if !is_new && !model.playback.playing && !last.playing && last.applied != moment.applied {
+    if !is_new && !model.playback.is_playing() && !last.playing && last.applied != moment.applied {
         events.push(("step", position(moment)));
     }
     let note =
@@ -151,7 +151,7 @@ fn add_run_events(last: &mut HostSnapshot, model: &Model, run: &Run, events: &mu
     }
     last.generation = model.generation;
     last.scenario = Some(run.edited().clone());
-    last.playing = model.playback.playing;
+    last.playing = model.playback.is_playing();
     last.note = note;
     (last.time, last.applied) = (moment.time, moment.applied);
 }

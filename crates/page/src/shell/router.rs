@@ -37,14 +37,16 @@ pub fn update(model: &mut Model, msg: Msg) -> Vec<Cmd> {
     // The front page keeps its tool, and the tool for weights its sliders in Details.
     let keeps_tool = model.place != Place::Run || model.selection.tool == Tool::Weight;
     // A side that is being picked ends when the run plays on.
-    let has_left_side = model.selection.collected.is_some() && model.playback.playing;
+    let has_left_side = model.selection.collected.is_some() && model.playback.is_playing();
     if !keeps_tool && (msg.puts_tool_away() || has_left_side) {
         model.selection.put_tool_away();
     }
 
     let playback = &mut model.playback;
-    playback.stops_at_note &= playback.playing;
-    playback.is_held = !playback.playing && (playback.is_held || msg.steers_playback());
+    playback.stops_at_note &= playback.is_playing();
+    if msg.steers_playback() && !playback.is_playing() {
+        playback.hold();
+    }
 
     // Keep the panel open after a ring request, because a weight's slider is still in use.
     let keeps_panel = matches!(

@@ -309,8 +309,8 @@ impl Model {
     /// Closes the menu of a node, a message or faults, and plays on if the run has paused for it.
     pub(crate) fn close_menu(&mut self) {
         let was_open = self.selection.menu.take().is_some();
-        if was_open && self.selection.has_paused_for_menu && !self.playback.is_held {
-            self.playback.playing = true;
+        if was_open && self.selection.has_paused_for_menu && !self.playback.is_held() {
+            self.playback.play();
         }
     }
 
@@ -326,7 +326,7 @@ impl Model {
             shows_write: self.editor.shows_write,
             waits_at_notes: story.waits_at_notes,
             is_presented: story.is_presented,
-            is_held: self.playback.is_held,
+            is_held: self.playback.is_held(),
             question: story.question.clone(),
             is_at_answer: story.is_at_answer(),
             panels: self.panels.clone(),
@@ -353,8 +353,7 @@ impl Model {
         self.story.reading = None;
         self.editor.shows_write = true;
         self.editor.shows_protocol = false;
-        self.playback.playing = false;
-        self.playback.is_held = true;
+        self.playback.hold();
         self.panels.dropdown = None;
         self.panels.inspects = false;
         self.panels.sheet = Some(Sheet::Source);

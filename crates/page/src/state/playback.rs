@@ -15,12 +15,20 @@ const AHEAD_US: u64 = 2_000_000;
 /// ahead, so a stall causes no jump.
 pub(crate) const FRAME_MS_MAX: f64 = 240.0;
 
+/// Whether the run plays, and if not, whether an edit sets it going.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+enum PlayState {
+    /// It has stopped by itself, or for a menu, and plays on after an edit.
+    #[default]
+    Paused,
+    /// The reader has stopped it, so edits leave it stopped.
+    Held,
+    Playing,
+}
+
 #[derive(Debug, Default)]
 pub struct Playback {
-    pub playing: bool,
-    /// Whether the reader has stopped the run, so that edits leave it paused. A run that has
-    /// stopped by itself, or for a menu, plays on after an edit.
-    pub is_held: bool,
+    state: PlayState,
     /// Whether the reader has pressed Continue, so that playback ends at the next note.
     pub stops_at_note: bool,
     /// Whether a script has started playback, so that nobody may be there to pick a choice.
@@ -82,10 +90,43 @@ impl Playback {
         Playback { speed: speed.map_or(SPEED_NORMAL, nearest_speed), ..Playback::default() }
     }
 
-    /// Pauses until the reader plays on.
+    pub fn is_playing(&self) -> bool {
+        self.state == PlayState::Playing
+    }
+
+    /// Whether the reader has stopped the run, so that edits leave it stopped.
+    pub fn is_held(&self) -> bool {
+        self.state == PlayState::Held
+    }
+
+    /// Plays from the next frame on.
+    pub fn play(&mut self) {
+        self.enter(PlayState::Playing);
+    }
+
+    /// Stops until the next edit, or until the reader plays on. A run that is held stays held.
+    pub fn pause(&mut self) {
+        if self.is_playing() {
+            self.enter(PlayState::Paused);
+        }
+    }
+
+    /// Stops until the reader plays on.
     pub fn hold(&mut self) {
-        self.playing = false;
-        self.is_held = true;
+        self.enter(PlayState::Held);
+    }
+
+    /// Holds or releases a run that has stopped. One that is playing plays on.
+    pub fn set_held(&mut self, is_held: bool) {
+        if !self.is_playing() {
+            self.state = if is_held { PlayState::Held } else { PlayState::Paused };
+        }
+    }
+
+    fn enter(&mut self, state: PlayState) {
+        self.state = state;
+        // The time between two states is not played.
+        self.frame_ms = None;
     }
 
     /// Records a frame, and returns the real milliseconds by which play advances in it.

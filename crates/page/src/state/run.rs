@@ -157,7 +157,7 @@ impl Model {
     /// Whether the next frame has anything to do.
     pub fn wants_frames(&self) -> bool {
         let is_unseen = self.place == Place::Start && self.gallery.is_demo_out_of_view;
-        self.run().is_some() && (self.playback.playing && !is_unseen || !self.finished())
+        self.run().is_some() && (self.playback.is_playing() && !is_unseen || !self.finished())
     }
 
     /// Whether the run is still being extended ahead of the playhead. A link's run is not, and
@@ -191,7 +191,7 @@ impl Model {
 
     /// Whether an edited run waits for the reader to play on.
     pub fn awaits_play(&self) -> bool {
-        self.playback.is_held && !self.edits.undo.is_empty() && !self.is_at_last_note()
+        self.playback.is_held() && !self.edits.undo.is_empty() && !self.is_at_last_note()
     }
 
     /// Whether the run is read note by note: somebody has written notes for it, or playback waits
@@ -226,7 +226,7 @@ impl Model {
         let Some(run) = self.run() else { return false };
         let is_story = self.story.waits_at_notes && run.edited().story.directs();
         let has_moved = self.playback.watched_until.max(run.playhead.time) > Time::ZERO
-            || self.playback.playing
+            || self.playback.is_playing()
             || self.story.note > Some(0);
         is_story && !has_moved && self.edits.undo.is_empty() && !self.story.is_presented
     }

@@ -203,7 +203,7 @@ fn played(model: &mut Model) -> (Vec<f64>, Vec<(Option<usize>, Moment)>) {
     for now_ms in (0..3_000).map(|frame| f64::from(frame) * 100.0) {
         let before = model.story.note;
         send(model, Msg::Playback(PlaybackMsg::FrameArrived { now_ms }));
-        if !model.playback.playing {
+        if !model.playback.is_playing() {
             break;
         }
         if model.story.note != before && model.story.note_now().is_some_and(|it| !it.by_author) {

@@ -51,7 +51,7 @@ impl Screen {
         }
         model.editor.shows_write = self.shows_write;
         model.editor.shows_protocol = self.shows_protocol;
-        model.playback.is_held = self.is_held;
+        model.playback.set_held(self.is_held);
 
         let story = &mut model.story;
         story.waits_at_notes = self.waits_at_notes;

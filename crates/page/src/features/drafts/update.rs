@@ -266,7 +266,7 @@ fn show_as_link(model: &mut Model, playhead: Moment) {
         playback::update::return_to(model, playhead);
     }
     if let Some(at) = model.story.writing.as_ref().map(|note| note.at) {
-        model.playback.playing = false;
+        model.playback.pause();
         playback::update::seek(model, at);
     }
 }

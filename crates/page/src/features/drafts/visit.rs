@@ -33,7 +33,7 @@ impl Visit {
             version: present_version(model)?,
             edits: model.edits.clone(),
             screen: Screen::of(model),
-            was_playing: model.playback.playing,
+            was_playing: model.playback.is_playing(),
             saved: model.drafts.open.clone(),
             unsaved: model.drafts.unsaved.clone(),
         })
@@ -58,7 +58,11 @@ impl Visit {
         model.edits = self.edits;
         model.playback.length = self.version.length;
         self.screen.show(model, self.version.playhead);
-        model.playback.playing = self.was_playing;
+        if self.was_playing {
+            model.playback.play();
+        } else {
+            model.playback.pause();
+        }
         model.restore(self.version.document);
         model.drafts.open = self.saved;
         model.drafts.unsaved = self.unsaved;

@@ -194,7 +194,7 @@ fn never_ran(task: &Task) -> Vec<u32> {
 /// Returns the event whose lines are marked: the selected one, or else the last before the
 /// playhead. Returns `None` while a long run plays, because finding its executed lines is slow.
 fn marked_event(model: &Model, run: &Run) -> Option<MarkedEvent> {
-    if model.playback.playing && run.events > PLAYED_EVENTS_MAX {
+    if model.playback.is_playing() && run.events > PLAYED_EVENTS_MAX {
         return None;
     }
     let event = match model.selection.current {

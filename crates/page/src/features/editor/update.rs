@@ -270,7 +270,7 @@ fn search(model: &mut Model, scripts: &Scripts) -> Vec<Cmd> {
         cmds = edits::update::edit(model, |present| *present = scenario.clone());
         edits::update::leave_text(model);
     }
-    model.playback.playing = false;
+    model.playback.pause();
     let budget = budget(model);
     cmds.extend(explorer::update::search_script(model, &scenario, budget, is_exercise));
     cmds

@@ -170,7 +170,7 @@ fn take_step(model: &mut Model) -> Vec<Cmd> {
         return Vec::new();
     };
     model.playback.seek_target = Some(from);
-    model.playback.is_held = model.reduced_motion();
+    model.playback.set_held(model.reduced_motion());
     model.selection.tool = Tool::Select;
     let mut cmds = play_out(model, |old| *old = Scenario { until: ahead_of(from), ..scenario });
     model.playback.length.endless = Some(Endless::Sandbox);
@@ -256,8 +256,8 @@ pub fn play_out(model: &mut Model, change: impl FnOnce(&mut Scenario)) -> Vec<Cm
 pub fn resuming(model: &mut Model, change: impl FnOnce(&mut Model) -> Vec<Cmd>) -> Vec<Cmd> {
     let before = model.generation;
     let cmds = change(model);
-    if model.generation != before && !model.playback.is_held {
-        model.playback.playing = true;
+    if model.generation != before && !model.playback.is_held() {
+        model.playback.play();
         model.story.restart = Some(Restart::Here);
         model.story.settling_ms = 0.0;
     }

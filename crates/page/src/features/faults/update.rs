@@ -190,7 +190,7 @@ pub fn inject_timed(model: &mut Model, faults: Vec<TimedFault>) -> Vec<Cmd> {
     let mut cmds =
         change_faults(model, |scenario| faults.into_iter().for_each(|fault| add(scenario, fault)));
     // What was sent before the fault keeps its number, so the keyboard can go on from there.
-    if is_sent && !model.playback.playing {
+    if is_sent && !model.playback.is_playing() {
         model.selection.current = selected;
     }
     cmds.push(Cmd::Page(PageCmd::KeepFocus));
@@ -274,7 +274,7 @@ pub fn move_across_partition(model: &mut Model, node: NodeId) -> Vec<Cmd> {
     if at < run.playhead.time {
         playback::update::seek(model, at);
     }
-    model.playback.playing = false;
+    model.playback.pause();
 
     let change = |scenario: &mut Scenario| {
         scenario.faults.retain(|timed| *timed != replaced);

@@ -55,7 +55,7 @@ impl Controls {
         let has_ended = model.is_endless() || model.is_at_last_note();
         Controls {
             ui: ui.clone(),
-            is_playing: model.playback.playing,
+            is_playing: model.playback.is_playing(),
             scrubber: scrubber(props),
             clock: clock(derived.clock, run.cluster.unit, context.ui.lang),
             can_undo: !model.edits.undo.is_empty(),

@@ -23,7 +23,7 @@ pub fn follow(model: &mut Model) {
         Rest::Awaited => at.time > Time::ZERO || !model.edits.undo.is_empty(),
         Rest::Shown(generation, moment) => (model.generation, at) != (generation, moment),
     };
-    if is_touched || model.playback.playing || model.is_endless() {
+    if is_touched || model.playback.is_playing() || model.is_endless() {
         model.figure.rest = Rest::Left;
     } else if model.figure.rest == Rest::Awaited && is_told(model) {
         let image = Source::new(model).playing(|playing| playing.image_moment());

@@ -14,7 +14,7 @@ use crate::state::msg::Cmd;
 use crate::state::playback::{PlaybackMsg, SPEEDS};
 
 pub fn play_back(model: &mut Model, msg: PlaybackMsg) -> Vec<Cmd> {
-    let was_playing = model.playback.playing;
+    let was_playing = model.playback.is_playing();
     match msg {
         PlaybackMsg::FrameArrived { .. }
         | PlaybackMsg::Paused
@@ -63,7 +63,7 @@ fn advance(model: &mut Model, passed_ms: f64) {
             model.move_playhead(stop);
             model.playback.carry_ms = 0.0;
             if prediction::is_awaited_at(model, stop.time) {
-                model.playback.playing = false;
+                model.playback.pause();
             }
         }
         None => playback::advance_playhead(model, passed_ms),

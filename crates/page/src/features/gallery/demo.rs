@@ -48,7 +48,7 @@ pub fn start(model: &mut Model) {
     model.selection.tool = Tool::Crash;
     // A story would stop at its notes, and dim the nodes that they don't name.
     model.show_run(false);
-    model.playback.playing = true;
+    model.playback.play();
     follow_motion_setting(model);
 }
 
@@ -64,7 +64,7 @@ pub fn is_looping(model: &Model) -> bool {
 /// Stops the loop at the split brain if the visitor prefers reduced motion.
 pub fn follow_motion_setting(model: &mut Model) {
     if is_looping(model) && model.reduced_motion() {
-        model.playback.playing = false;
+        model.playback.hold();
         move_to(model, SPLIT_BRAIN);
     }
 }

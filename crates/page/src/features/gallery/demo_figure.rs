@@ -32,7 +32,7 @@ pub fn figure(context: &RenderContext) -> Html {
     let RenderContext { ui, model, .. } = *context;
     let is_looping = demo::is_looping(model);
     let (width, height) = demo::picture_size(model);
-    let (icon, label) = if model.playback.playing {
+    let (icon, label) = if model.playback.is_playing() {
         (Icon::Pause, strings::PAUSE)
     } else {
         (Icon::Play, strings::PLAY)

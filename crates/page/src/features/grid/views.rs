@@ -69,7 +69,7 @@ pub fn drawing(context: &RenderContext, picture: &Rc<Picture>, paint: grid::Pain
         on_ground: callbacks.on_ground.clone(),
     };
 
-    let live = if model.playback.playing { "off" } else { "polite" };
+    let live = if model.playback.is_playing() { "off" } else { "polite" };
     html! {
         <>
             <div class="canvas">{ grid::grid(props, paint) }</div>

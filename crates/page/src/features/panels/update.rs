@@ -25,7 +25,7 @@ pub fn update(model: &mut Model, msg: PanelMsg) {
         PanelMsg::TermOpened { anchor } => {
             panels.term = Some(anchor);
             // The next note would take the term away.
-            model.playback.playing = false;
+            model.playback.pause();
         }
         PanelMsg::TabPicked { tab } => panels.open_details(tab),
         PanelMsg::DetailsShown { shown } => {
@@ -66,7 +66,7 @@ pub fn after_edit(model: &mut Model) {
     let is_done = model.panels.sheet == Some(Sheet::Edits)
         && !model.selection.is_picking_side()
         && model.selection.menu.is_none();
-    if is_phone && is_done && !model.playback.is_held {
+    if is_phone && is_done && !model.playback.is_held() {
         pick_sheet(model, Sheet::Cluster);
     }
 }

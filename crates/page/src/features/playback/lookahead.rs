@@ -31,7 +31,7 @@ pub struct Lookahead {
 /// `None` if the run does not play, or has to be drawn in every frame.
 pub fn lookahead(model: &Model, animate: Animate) -> Option<Lookahead> {
     let start_ms = model.playback.frame_ms?;
-    if !model.playback.playing || !can_glide(model) {
+    if !model.playback.is_playing() || !can_glide(model) {
         return None;
     }
     let now = model.run()?.playhead.time;

@@ -20,7 +20,7 @@ use crate::state::playback::{PlaybackMsg, SPEEDS};
 pub fn update(model: &mut Model, msg: PlaybackMsg) -> Vec<Cmd> {
     match msg {
         PlaybackMsg::FrameArrived { now_ms } => return next_frame(model, now_ms),
-        PlaybackMsg::PlayToggled if model.playback.playing => pause(model),
+        PlaybackMsg::PlayToggled if model.playback.is_playing() => pause(model),
         PlaybackMsg::PlayToggled | PlaybackMsg::Played | PlaybackMsg::PlayedThrough => play(model),
         PlaybackMsg::Paused => pause(model),
         PlaybackMsg::Stepped { events } => step(model, events),
@@ -44,9 +44,9 @@ pub fn update(model: &mut Model, msg: PlaybackMsg) -> Vec<Cmd> {
 
 fn next_frame(model: &mut Model, now_ms: f64) -> Vec<Cmd> {
     let passed_ms = model.playback.begin_frame(now_ms);
-    if model.playback.playing && demo::is_looping(model) {
+    if model.playback.is_playing() && demo::is_looping(model) {
         demo::advance(model, passed_ms);
-    } else if model.playback.playing {
+    } else if model.playback.is_playing() {
         advance_playhead(model, passed_ms);
     }
     if model.finished() { Vec::new() } else { vec![Cmd::Simulate] }
@@ -71,7 +71,9 @@ pub(crate) fn advance_playhead(model: &mut Model, passed_ms: f64) {
     if over && model.options.looped {
         model.rewind();
     } else if over || is_note {
-        model.playback.is_held |= model.playback.stops_at_note;
+        if model.playback.stops_at_note {
+            model.playback.hold();
+        }
         pause(model);
     }
 }
@@ -164,7 +166,7 @@ pub fn take_in_progress(model: &mut Model) {
 pub(crate) fn follow_simulation(model: &mut Model) {
     let was_waiting = model.playback.seek_target.is_some_and(|time| time > Time::ZERO);
     take_in_progress(model);
-    if was_waiting && model.playback.seek_target.is_none() && !model.playback.playing {
+    if was_waiting && model.playback.seek_target.is_none() && !model.playback.is_playing() {
         announce(model);
     }
     go_to_start(model);
@@ -214,22 +216,19 @@ fn play(model: &mut Model) {
     if model.finished() && now >= model.simulated() && model.playback.length.endless.is_none() {
         model.rewind();
     }
-    model.playback.playing = true;
-    model.playback.frame_ms = None;
+    model.playback.play();
     model.playback.carry_ms = 0.0;
     model.selection.menu = None;
 }
 
 fn pause(model: &mut Model) {
-    model.playback.playing = false;
-    model.playback.frame_ms = None;
+    model.playback.pause();
     announce(model);
 }
 
 /// Steps over single events, even if several share a time.
 fn step(model: &mut Model, events: i32) {
-    model.playback.playing = false;
-    model.playback.frame_ms = None;
+    model.playback.pause();
     let Some(run) = model.run() else { return };
     let at = run.playhead;
     let player = run.player.borrow();
@@ -278,8 +277,7 @@ pub(crate) fn seek_event(model: &mut Model, event: u32) {
     let outline = run.player.borrow().outline(event);
     let Some(time) = outline.map(|event| event.time) else { return };
     model.playback.seek_target = None;
-    model.playback.playing = false;
-    model.playback.frame_ms = None;
+    model.playback.pause();
     move_to(model, Moment { applied: event + 1, time });
 }
 

@@ -24,7 +24,7 @@ pub fn follow(model: &mut Model) {
     if run.playhead.applied < selection.waited_at {
         selection.waited_at = 0;
     }
-    if !model.playback.playing || !selection.tool.is_for_messages() {
+    if !model.playback.is_playing() || !selection.tool.is_for_messages() {
         return;
     }
     if selection.has_hit {

@@ -25,7 +25,7 @@ pub fn begin(model: &mut Model, node: NodeId) -> Vec<Cmd> {
     model.selection.tool = Tool::Twin;
     model.selection.current = Selection::Node(node);
     model.selection.menu = None;
-    model.playback.playing = false;
+    model.playback.pause();
     let is_twin = model.run().is_some_and(|run| run.cluster.original_of(node).is_some());
     if is_twin || in_progress(model).is_some() {
         return Vec::new();
@@ -44,6 +44,6 @@ pub fn click(model: &mut Model, node: NodeId) -> Vec<Cmd> {
         Ok(position) => drop(side.remove(position)),
         Err(position) => side.insert(position, node),
     }
-    model.playback.playing = false;
+    model.playback.pause();
     faults::update::set_twin(model, original, side)
 }

@@ -111,7 +111,7 @@ pub fn finish_side(model: &mut Model) -> Vec<Cmd> {
     model.selection.put_tool_away();
     model.selection.current = Selection::Nothing;
     panels::update::after_edit(model);
-    if model.playback.is_held {
+    if model.playback.is_held() {
         return Vec::new();
     }
     playback::update::update(model, PlaybackMsg::Played)
@@ -329,7 +329,7 @@ fn open_menu(model: &mut Model, menu: Menu) {
         let selection = &mut model.selection;
         let was_open = selection.menu.replace(menu).is_some();
         selection.has_paused_for_menu =
-            model.playback.playing || was_open && selection.has_paused_for_menu;
-        model.playback.playing = false;
+            model.playback.is_playing() || was_open && selection.has_paused_for_menu;
+        model.playback.pause();
     }
 }

@@ -65,7 +65,7 @@ pub fn close(model: &mut Model) -> Vec<Cmd> {
         model.editor.shows_write = before.shows_write;
         model.story.is_presented = before.is_presented;
         model.story.waits_at_notes = before.waits_at_notes;
-        model.playback.is_held = before.is_held && !model.playback.playing;
+        model.playback.set_held(before.is_held);
         model.panels.sheet = before.panels.sheet;
     }
     if !model.panels.has_details_open() {
@@ -151,7 +151,7 @@ fn is_explaining(model: &Model) -> bool {
 /// Whether the playhead rests where the link would show the answer, and the page doesn't yet.
 fn lacks_answer(model: &Model) -> bool {
     let (story, playback) = (&model.story, &model.playback);
-    let is_resting = !playback.playing && playback.seek_target.is_none();
+    let is_resting = !playback.is_playing() && playback.seek_target.is_none();
     story.question.is_some()
         && story.answer.is_some()
         && story.answer_stage == AnswerStage::Away

@@ -86,7 +86,7 @@ impl ShareProps {
             ui: ui.clone(),
             title: title(model, run).into(),
             moments: moments(model, run),
-            is_playing: model.playback.playing,
+            is_playing: model.playback.is_playing(),
             skips_predictions: first_prediction.is_some() && model.story.note > first_prediction,
             embedded: Rc::new(EmbeddedRun::new(model, drawings)),
             figure_start: address::start_of_figure(model),

@@ -116,7 +116,7 @@ pub fn follow(model: &mut Model) {
         AnswerStage::Shown(generation, moment) => (model.generation, at) != (generation, moment),
     };
     let is_explained = story.told == Some(model.generation) && !story.is_unexplained;
-    if is_left || model.playback.playing || model.notices.failed_download.is_some() {
+    if is_left || model.playback.is_playing() || model.notices.failed_download.is_some() {
         model.story.answer_stage = AnswerStage::Away;
         return;
     }

@@ -32,7 +32,7 @@ pub fn at(model: &Model, at: Moment) -> Option<Approach> {
     let story = &model.story;
     let begun = story.approach.filter(|approach| approach.from == story.note);
     let is_paused_on_way = begun.is_some_and(|approach| approach.at == at);
-    let is_moving = model.playback.playing
+    let is_moving = model.playback.is_playing()
         && story.reading.is_none()
         && story.settling_ms <= 0.0
         && !figure::hold::waits(model);

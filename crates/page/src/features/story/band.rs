@@ -181,7 +181,7 @@ fn navigation(context: &RenderContext) -> Html {
             </button>
         }
     };
-    let (icon, label) = if model.playback.playing {
+    let (icon, label) = if model.playback.is_playing() {
         (Icon::Pause, strings::PAUSE)
     } else {
         (Icon::Play, strings::PLAY)

@@ -19,7 +19,7 @@ pub fn is_attended(model: &Model) -> bool {
 /// The prediction whose choices the reader is offered at the playhead.
 pub fn offered(model: &Model) -> Option<&Asked> {
     let asked = asked_at(model, model.run()?.playhead.time)?;
-    let may_wait = is_attended(model) || !model.playback.playing;
+    let may_wait = is_attended(model) || !model.playback.is_playing();
     let is_shown = model.story.note == Some(asked.note) && model.story.approach.is_none();
     (may_wait && is_shown).then_some(asked)
 }

@@ -30,7 +30,7 @@ const DOUBLE_CLICK_MS: f64 = 600.0;
 
 /// Applies a playback message in a story, where steps and frames follow the notes.
 pub(crate) fn play_back(model: &mut Model, msg: PlaybackMsg) -> Vec<Cmd> {
-    let is_playing = model.playback.playing;
+    let is_playing = model.playback.is_playing();
     let explains = explained_step(model).is_some();
     match msg {
         PlaybackMsg::FrameArrived { now_ms } if is_playing && is_paced(model) => {
@@ -88,7 +88,7 @@ pub fn update(model: &mut Model, msg: StoryMsg) -> Vec<Cmd> {
         StoryMsg::RunShown => {
             let has_story = model.run().is_some_and(|run| run.edited().story.has_notes());
             choose_pace(model, has_story);
-            model.playback.playing = false;
+            model.playback.pause();
             return narrator::remember_pace(model);
         }
         StoryMsg::PacePicked { pace } => {
@@ -122,7 +122,6 @@ pub fn update(model: &mut Model, msg: StoryMsg) -> Vec<Cmd> {
         StoryMsg::PresentationSwitched => return switch_presentation(model),
         StoryMsg::StartedAgain => {
             rewind(model);
-            model.playback.is_held = false;
             model.playback.stops_at_note = false;
             play(model);
             // On a phone, this button stands under the answer's rows.
@@ -199,7 +198,7 @@ pub(crate) fn switch_presentation(model: &mut Model) -> Vec<Cmd> {
 fn go_to_end(model: &mut Model) {
     let end = model.story.schedule.end;
     playback::update::seek(model, end);
-    model.playback.playing = false;
+    model.playback.pause();
     model.story.reading = None;
     model.story.note = model.story.notes().len().checked_sub(1);
 }
@@ -209,10 +208,10 @@ fn go_on(model: &mut Model) {
     model.playback.stops_at_note = false;
     if model.story.reading.take().is_some() {
         // Going on from the last note ends the story; it does not start it again.
-        if !(model.playback.playing && model.is_story_over()) {
+        if !(model.playback.is_playing() && model.is_story_over()) {
             play(model);
         }
-    } else if model.playback.playing {
+    } else if model.playback.is_playing() {
         playback::update::update(model, PlaybackMsg::Paused);
     } else {
         play(model);
@@ -221,7 +220,7 @@ fn go_on(model: &mut Model) {
 
 /// Plays to the next note and stops there. On the way to a note, it skips the rest of that way.
 fn continue_to_note(model: &mut Model) {
-    let is_on_way = model.playback.playing && model.story.reading.take().is_none();
+    let is_on_way = model.playback.is_playing() && model.story.reading.take().is_none();
     let waits = model.story.waits_at_notes;
     if is_on_way && waits {
         step_note(model, 1);
@@ -262,8 +261,7 @@ fn play(model: &mut Model) {
 
 /// Lets play begin at once, even if it has just stopped by itself.
 fn start_frames(model: &mut Model) {
-    model.playback.playing = true;
-    model.playback.frame_ms = None;
+    model.playback.play();
     model.story.settling_ms = 0.0;
 }
 
@@ -297,7 +295,9 @@ fn next_frame(model: &mut Model, now_ms: f64) -> Vec<Cmd> {
     }
     if model.story.settling_ms > 0.0 {
         model.story.settling_ms -= passed_ms;
-        model.playback.playing = model.story.settling_ms > 0.0;
+        if model.story.settling_ms <= 0.0 {
+            model.playback.pause();
+        }
     } else if !is_reading(model, passed_ms) {
         if let Some(approach) = &mut model.story.approach {
             approach.watched_ms += passed_ms;
@@ -460,7 +460,7 @@ fn settle(model: &mut Model) {
 /// violation itself.
 fn show_explanation(model: &mut Model, step: Option<usize>) {
     let Some(violation) = model.story.narration.violation.clone() else { return };
-    model.playback.playing = false;
+    model.playback.pause();
     model.story.settling_ms = 0.0;
     let reason = step.and_then(|step| violation.steps.get(step).map(|reason| (step, reason)));
     let (stage, moment) = match reason {
@@ -506,7 +506,7 @@ fn step_note(model: &mut Model, notes: i32) {
             Some((Stop::Note(index), moment)) => read(model, index, moment),
             Some((Stop::Violation, moment)) => {
                 show_violation(model, moment);
-                model.playback.playing = false;
+                model.playback.pause();
                 model.story.settling_ms = 0.0;
             }
             None => go_to_end(model),
@@ -523,7 +523,7 @@ fn step_note(model: &mut Model, notes: i32) {
 /// Shows a note, even if the band of a violation at the same moment would normally replace it.
 fn show_note(model: &mut Model, index: usize) {
     let Some(moment) = model.story.notes().get(index).map(|note| note.moment) else { return };
-    model.playback.playing = false;
+    model.playback.pause();
     model.story.settling_ms = 0.0;
     model.move_playhead(moment);
     model.playback.watched_until = model.playback.watched_until.max(moment.time);
@@ -578,7 +578,7 @@ pub fn restart(model: &mut Model) {
 /// Gives the note about an edit its reading time, or stops at a violation that the edit causes.
 fn read_here(model: &mut Model) {
     let story = &model.story;
-    if !story.waits_at_notes || !model.playback.playing {
+    if !story.waits_at_notes || !model.playback.is_playing() {
         return;
     }
     let Some(at) = model.run().map(|run| run.playhead) else { return };

@@ -143,7 +143,7 @@ fn examples(ui: &UiContext, is_open: bool) -> Html {
 fn lit_lines(context: &RenderContext, reading: &Reading) -> Vec<u32> {
     let pointed = context.model.editor.pointed_line.line.map(|index| index + 1);
     match reading.steps().iter().find(|step| Some(step.line) == pointed) {
-        Some(step) if !context.model.playback.playing => vec![step.line],
+        Some(step) if !context.model.playback.is_playing() => vec![step.line],
         _ => reading.lines_at(context.run.playhead.time),
     }
 }

@@ -116,7 +116,7 @@ fn leave_diagram(model: &mut Model, text: &str) -> Outcome {
 fn seek_step(model: &mut Model, line: u32) {
     let steps = model.text.current().and_then(|text| Reading::of(text)).map(Reading::steps);
     if let Some(step) = steps.unwrap_or_default().iter().find(|step| step.line == line).copied() {
-        model.playback.playing = false;
+        model.playback.pause();
         playback::update::seek(model, step.event.unwrap_or(step.to));
     }
 }
@@ -221,7 +221,7 @@ pub fn experiment(model: &Model) -> Option<Result<Repetition, Diagnostic>> {
 
 /// Shows how the run ends, as soon as it is narrated.
 pub fn show_ending(model: &mut Model) {
-    model.playback.playing = false;
+    model.playback.pause();
     model.story.restart = Some(Restart::AtEnd);
     if model.story.told == Some(model.generation) {
         story::update::restart(model);

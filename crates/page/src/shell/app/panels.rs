@@ -217,7 +217,7 @@ pub fn transport(context: &RenderContext) -> Html {
         transport::transport,
         transport::TransportProps {
             ui: ui.clone(),
-            playing: model.playback.playing,
+            playing: model.playback.is_playing(),
             time: context.derived.clock,
             until: model.end_of(run),
             unit: run.cluster.unit,

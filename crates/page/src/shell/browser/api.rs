@@ -232,7 +232,7 @@ fn state(store: &Store) -> JsValue {
         ("problem", text_or_null(problem)),
         ("banner", text_or_null(banner)),
         ("lang", Json::text(if is_english { "en" } else { "zh" })),
-        ("playing", Json::Bool(model.playback.playing)),
+        ("playing", Json::Bool(model.playback.is_playing())),
         ("drawn", Json::Bool(store.is_shown())),
         ("branches", number(model.edits.earlier.len())),
         ("undo", number(model.edits.undo.len())),

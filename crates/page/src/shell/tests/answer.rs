@@ -27,7 +27,7 @@ fn a_link_opens_at_its_end_or_at_its_violation() {
         let page = Page::visit(&format!("#{link}"));
         page.document().assert_says(".lead strong", result);
         assert_eq!(page.run().playhead.time, page.run().until(), "{link}");
-        assert!(!page.model().playback.playing, "{link}");
+        assert!(!page.model().playback.is_playing(), "{link}");
     }
     let page = Page::visit("#threephase?n=2&f=40x2&until=3000");
     page.document().assert_says(".lead.broken strong", r"aborted, so Atomicity is violated\.$");
@@ -51,7 +51,7 @@ fn each_row_leads_to_its_step_and_one_button_plays_from_the_start() {
 
     // The answer stays while the run plays.
     page.send(StoryMsg::StartedAgain);
-    assert!(page.model().playback.playing && page.run().playhead < moment);
+    assert!(page.model().playback.is_playing() && page.run().playhead < moment);
     page.document().assert_says(".lead strong", "so they are blocked");
     assert_eq!(page.document().count(".answer-rows .when"), answer.rows.len());
 }

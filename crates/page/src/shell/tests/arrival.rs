@@ -16,7 +16,7 @@ fn assert_opens_alike(link: &str) {
     assert_eq!(Ok(cmds), input::link(&mut whole, link, false), "{link}");
     let shown = |model: &Model| {
         let run = run(model);
-        let playback = (model.playback.playing, model.playback.length);
+        let playback = (model.playback.is_playing(), model.playback.length);
         (run.whole.clone(), run.events, model.story.waits_at_notes, playback, model.provenance)
     };
     assert_eq!(shown(&small), shown(&whole), "{link}");

@@ -49,7 +49,7 @@ fn continue_stops_at_the_next_note_and_play_does_not() {
         page.press("PageDown");
         let first = page.model().story.note.expect("a note");
         page.send(StoryMsg::Continued);
-        page.wait_until(|model| !model.playback.playing);
+        page.wait_until(|model| !model.playback.is_playing());
         assert_eq!(page.model().story.note, Some(first + 1));
         page.send(PlaybackMsg::Played);
         page.wait_until(|model| {
@@ -64,7 +64,7 @@ fn a_presentation_is_the_frame_without_its_header_and_waits_for_its_presenter() 
     let page = Page::open("paxos.crash");
     page.press("f");
     page.press("PageDown");
-    page.wait_until(|model| !model.playback.playing);
+    page.wait_until(|model| !model.playback.is_playing());
     let note = page.model().story.note;
     page.wait(300);
     assert_eq!(page.model().story.note, note);

@@ -50,7 +50,7 @@ fn playback_waits_for_a_pick_and_the_run_shows_the_answer() {
     page.document().assert_says(".told-note .next", "See it run");
 
     page.send(StoryMsg::Continued);
-    page.wait_until(|model| !model.playback.playing);
+    page.wait_until(|model| !model.playback.is_playing());
     page.document().assert_says(BAND, "^Answer: R2 commits.");
     assert_eq!(page.document().count(CHOICES), 0);
 }
@@ -207,7 +207,7 @@ fn repeated_clicks_on_continue_skip_no_question_and_a_click_on_skip_does() {
         );
 
         click(5_000);
-        page.wait_until(|model| !model.playback.playing);
+        page.wait_until(|model| !model.playback.is_playing());
         assert!(!is_open(&page.model()), "{}", lesson.id);
     }
 }
@@ -436,7 +436,7 @@ fn enter_goes_on_in_a_story_but_skips_no_question() {
     let page = Page::open("commit.veto");
     for _ in 0..2 {
         page.press("Enter");
-        page.wait_until(|model| !model.playback.playing);
+        page.wait_until(|model| !model.playback.is_playing());
         page.wait(10);
         assert_eq!(page.document().count(".predict[id=lesson-next]"), 1);
     }
@@ -553,7 +553,7 @@ fn a_script_plays_through_and_a_reader_is_waited_for() {
 
     let page = Page::visit("?embed=1&ui=player#paxos.adopt");
     page.send(PlaybackMsg::PlayToggled);
-    page.wait_until(|model| !model.playback.playing);
+    page.wait_until(|model| !model.playback.is_playing());
     assert_eq!(page.document().texts(CHOICES), ["blue", "green"]);
     assert!(!page.document().text(".told").contains("Answer"));
     page.send(StoryMsg::ChoicePicked { choice: 0 });

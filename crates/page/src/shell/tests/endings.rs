@@ -75,7 +75,7 @@ fn a_crash_plays_out_and_its_link_and_undo_keep_their_lengths() {
     let before = run(&model).until();
     send(&mut model, PlaybackMsg::Played);
     crash(&mut model, S1);
-    assert!(model.playback.playing && run(&model).until() > before);
+    assert!(model.playback.is_playing() && run(&model).until() > before);
     assert!(
         last_note(&model).contains("C2 reads x = 1. S1, the leader, crashes."),
         "{}",
@@ -119,7 +119,7 @@ fn edits_at_and_after_the_end_extend_the_run_and_a_host_decides_when_to_play() {
     let mut model = opened_at("raft.normal", 240);
     let fault = TimedFault { at: Time::from_ms(5_000), fault: Fault::Crash { node: S1 } };
     send(&mut model, FaultMsg::FaultSentByHost { fault });
-    assert!(!model.playback.playing && run(&model).until() > Time::from_ms(5_000));
+    assert!(!model.playback.is_playing() && run(&model).until() > Time::from_ms(5_000));
     assert_eq!(states(&model), [EndState::Settled]);
     crash(&mut model, S2);
     assert_eq!(states(&model), [EndState::Stuck]);
@@ -144,7 +144,7 @@ fn keep_running_plays_past_the_end_of_a_story_until_it_is_undone() {
     send(&mut model, PlaybackMsg::WentToEnd);
     send(&mut model, EditMsg::KeptRunning);
     play_for(&mut model, 600);
-    assert!(model.playback.playing && run(&model).playhead.time > Time(240_000));
+    assert!(model.playback.is_playing() && run(&model).playhead.time > Time(240_000));
     send(&mut model, EditMsg::Undone);
     assert!(!model.is_endless() && run(&model).until() == Time(240_000));
 }
@@ -154,7 +154,7 @@ fn with_reduced_motion_nothing_plays_by_itself() {
     let options = Options { reduced_motion: Some(true), ..Options::default() };
     let mut model = opened_with(options, "sandbox");
     crash(&mut model, S1);
-    assert!(model.is_sandbox() && !model.playback.playing);
+    assert!(model.is_sandbox() && !model.playback.is_playing());
 }
 
 #[test]
@@ -162,7 +162,7 @@ fn a_hosts_crash_of_the_leader_ends_with_a_new_one_also_in_its_link() {
     let mut model = opened_at("raft.normal", 0);
     let crash = host_events::fault(&model, r#"{"at_us": 115244, "crash": {"node": "S1"}}"#);
     send(&mut model, crash.expect("a fault"));
-    assert_eq!((states(&model), model.playback.playing), (vec![EndState::Settled], false));
+    assert_eq!((states(&model), model.playback.is_playing()), (vec![EndState::Settled], false));
     assert_matches(&model.story.endings[0].text.en, "S[23] is the leader, and ");
     let shared = opened_at(&current_link(&model).expect("a link"), 0);
     assert_eq!(shared.trace_hash(), model.trace_hash());
@@ -192,7 +192,7 @@ fn a_sandbox_says_that_it_runs_and_keeps_its_address_while_it_grows() {
     assert_eq!(document.count(".scrubber .unending"), 1);
     page.send(PlaybackMsg::SoughtTo { time: until });
     page.wait(5);
-    assert!(page.model().playback.playing && page.run().playhead.time > until);
+    assert!(page.model().playback.is_playing() && page.run().playhead.time > until);
     assert_eq!(page.fragment(), "sandbox");
 }
 
@@ -238,7 +238,7 @@ mod thorough {
                     crash(&mut model, NodeId(1));
                 }
                 let now = run(&model).playhead.time;
-                assert!(model.playback.playing && now >= before, "{name}");
+                assert!(model.playback.is_playing() && now >= before, "{name}");
                 assert!(model.simulated().since(now) >= 1_000_000, "{name}");
             }
             assert!(run(&model).playhead.time > Time::from_ms(3_000), "{name}");

@@ -31,7 +31,7 @@ fn one_click_at_a_refusal_shows_what_its_rule_prevents() {
     send(&mut model, PlaybackMsg::SoughtToEvent { event });
     assert_eq!((switch.key, rule_switch::offered(&model.story)), ("newer", Some((switch, event))));
     send(&mut model, EditMsg::RuleTurnedOff { switch, event });
-    assert!(model.playback.playing && run(&model).playhead.applied <= event);
+    assert!(model.playback.is_playing() && run(&model).playhead.applied <= event);
     let violation = model.story.narration.violation.as_ref().expect("a violation");
     assert!(violation.reason.en.contains("Election restriction"), "{}", violation.reason.en);
 }
@@ -45,7 +45,7 @@ fn playback_ends_before_the_aftermath() {
     for frame in 0..200 {
         send(&mut model, PlaybackMsg::FrameArrived { now_ms: f64::from(frame) * 100.0 });
     }
-    assert!(!model.playback.playing && model.story.is_at_ending());
+    assert!(!model.playback.is_playing() && model.story.is_at_ending());
     assert!(run(&model).playhead.time.since(violation.time) < 100_000);
 }
 

@@ -48,9 +48,9 @@ fn the_list_has_every_fault_and_request_and_stays_open_through_changes() {
     page.send(FaultMsg::RequestRemoved { index: 0 });
     assert_eq!(page.document().count(".of-faults .request"), 0);
 
-    assert!(!page.model().playback.playing);
+    assert!(!page.model().playback.is_playing());
     page.press("Escape");
-    assert!(page.model().playback.playing);
+    assert!(page.model().playback.is_playing());
 }
 
 #[test]

@@ -45,7 +45,7 @@ fn watch(model: &mut Model) -> Vec<(String, u32)> {
             Some((last, ms)) if *last == frame.note => *ms += STEP_MS,
             _ => shown.push((frame.note, STEP_MS)),
         }
-        if !model.playback.playing {
+        if !model.playback.is_playing() {
             break;
         }
         wait(model, STEP_MS);
@@ -236,7 +236,7 @@ fn the_host_is_told_each_written_note_when_it_is_shown() {
         let frame = source.playing(|playing| source.frame(playing, run(&model).playhead));
         let Some(Json::Object(fields)) = told.last() else { panic!("{told:?}") };
         assert_eq!(fields[1].1, Json::text(&frame.note));
-        if !model.playback.playing {
+        if !model.playback.is_playing() {
             break;
         }
     }

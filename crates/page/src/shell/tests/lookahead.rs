@@ -101,7 +101,7 @@ fn the_options_for_reduced_motion_and_speed_turn_gliding_off() {
         let page = Page::visit(&format!("?ui=full&{option}#paxos.duel?seed=42"));
         page.press(" ");
         page.wait(1);
-        assert!(page.model().playback.playing, "{option}");
+        assert!(page.model().playback.is_playing(), "{option}");
         assert_eq!(ahead(&page.model()).is_some(), glides, "{option}");
     }
 }

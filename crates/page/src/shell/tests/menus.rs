@@ -30,12 +30,12 @@ fn a_click_on_a_node_opens_a_short_menu_for_which_playback_waits() {
         page.document().texts(ACTS),
         ["Crash", "Pause", "Cut off", "Rename…", "State", "More…"]
     );
-    assert!(!page.model().playback.playing && !page.model().panels.has_details_open());
+    assert!(!page.model().playback.is_playing() && !page.model().panels.has_details_open());
     page.send(SelectionMsg::MoreActionsAsked);
     page.document().assert_says(".menu", "Wipe disk.*Clock skew.*Slow.*Create a twin");
     assert!(page.document().count(ACTS) <= 12);
     page.press("Escape");
-    assert!(page.model().playback.playing);
+    assert!(page.model().playback.is_playing());
     page.send(FaultMsg::FaultInjected { fault: Fault::Crash { node: NodeId(3) } });
     click(&page, 3);
     assert_eq!(
@@ -95,13 +95,13 @@ fn a_partition_pauses_until_its_side_is_done() {
     for node in [0, 1] {
         click(&page, node);
         page.wait(5);
-        assert!(!page.model().playback.playing);
+        assert!(!page.model().playback.is_playing());
     }
     page.document().assert_says(".palette .hint button", "^Done$");
     page.send(SelectionMsg::SideFinished);
     let faults = Vec::from_iter(page.run().scenario.faults.iter().map(|it| it.fault.clone()));
     assert_eq!(faults, [Fault::Partition { side: vec![NodeId(0), NodeId(1)] }]);
-    assert!(page.model().playback.playing && page.model().selection.tool == Tool::Select);
+    assert!(page.model().playback.is_playing() && page.model().selection.tool == Tool::Select);
 }
 
 #[test]

@@ -195,11 +195,11 @@ fn view_options_set_the_start() {
     let mut model = fresh(options);
     update(&mut model, Msg::LinkArrived { payload: "paxos.peace".to_string() });
     assert_eq!(run(&model).playhead.time, Time(30_500));
-    assert!(model.playback.playing);
+    assert!(model.playback.is_playing());
     // Only the first time.
     update(&mut model, Msg::LinkArrived { payload: "paxos.duel".to_string() });
     assert_eq!(run(&model).playhead.time, Time::ZERO);
-    assert!(!model.playback.playing);
+    assert!(!model.playback.is_playing());
 }
 
 #[test]
@@ -269,7 +269,7 @@ fn steps_go_event_by_event_and_back() {
 fn playing_moves_the_playhead_and_stops_at_the_end() {
     let mut model = opened("paxos.peace?until=100");
     press(&mut model, " ");
-    assert!(model.playback.playing && model.wants_frames());
+    assert!(model.playback.is_playing() && model.wants_frames());
     update(&mut model, Msg::Playback(PlaybackMsg::FrameArrived { now_ms: 1_000.0 }));
     update(&mut model, Msg::Playback(PlaybackMsg::FrameArrived { now_ms: 1_050.0 }));
     assert_eq!(run(&model).playhead.time, Time(500));
@@ -278,7 +278,7 @@ fn playing_moves_the_playhead_and_stops_at_the_end() {
     assert_eq!(run(&model).playhead.time, Time(2_900));
     seek(&mut model, 1_000_000);
     update(&mut model, Msg::Playback(PlaybackMsg::FrameArrived { now_ms: 61_100.0 }));
-    assert!(!model.playback.playing && !model.wants_frames());
+    assert!(!model.playback.is_playing() && !model.wants_frames());
     press(&mut model, "k");
     assert_eq!(run(&model).playhead.time, Time::ZERO);
 }

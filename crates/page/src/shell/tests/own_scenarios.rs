@@ -71,7 +71,7 @@ fn a_crash_at_the_commit_point_keeps_the_decision() {
     let crashed = page.link();
     crash(&page, C1);
     assert_has(&note(&page), "You restart C1");
-    assert!(!page.model().playback.playing);
+    assert!(!page.model().playback.is_playing());
     assert_has(notes(&page).last().expect("an ending"), "The transaction is committed");
     page.press("Escape");
     assert_eq!(page.fallback(), crashed);
@@ -91,9 +91,9 @@ fn a_run_that_plays_or_has_stopped_by_itself_plays_on() {
     for (link, frames, is_playing) in [("commit.sandbox", 5, true), ("commit", 600, false)] {
         let page = Page::open(link);
         page.wait(frames);
-        assert_eq!(page.model().playback.playing, is_playing);
+        assert_eq!(page.model().playback.is_playing(), is_playing);
         crash(&page, C1);
-        assert!(page.model().playback.playing, "{link}");
+        assert!(page.model().playback.is_playing(), "{link}");
     }
 }
 
@@ -118,7 +118,10 @@ fn drop_holds_a_whole_broadcast_until_play_on_a_phone_too() {
     assert_eq!(page.model().panels.sheet, Some(Sheet::Edits));
     page.send(PlaybackMsg::Played);
     page.wait(30);
-    assert_eq!((page.model().selection.tool, page.model().playback.playing), (Tool::Select, true));
+    assert_eq!(
+        (page.model().selection.tool, page.model().playback.is_playing()),
+        (Tool::Select, true)
+    );
 }
 
 #[test]

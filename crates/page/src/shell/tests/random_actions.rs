@@ -74,7 +74,7 @@ fn click(page: &Page, msg: SelectionMsg) {
 /// Sends an edit at the playhead, and checks it.
 fn edit(page: &Page, msg: impl Into<Msg>) {
     let msg = msg.into();
-    let (before, was_held) = (page.run(), page.model().playback.is_held);
+    let (before, was_held) = (page.run(), page.model().playback.is_held());
     let (mut shown, edits) = (seen(&before), page.model().edits.undo.len());
     let hash = page.model().trace_hash();
     let partition = page.model().selection.collected.clone();
@@ -93,7 +93,7 @@ fn edit(page: &Page, msg: impl Into<Msg>) {
     }
     let context = format!("{msg:?} at {:?} gives {}", before.playhead, page.link());
     assert_eq!(seen(&after).get(..shown.len()), Some(&shown[..]), "{context}");
-    assert!(!(was_held && page.model().playback.playing), "{context}");
+    assert!(!(was_held && page.model().playback.is_playing()), "{context}");
     assert_eq!(new_idle_faults(&before, &after), [], "{context}");
     if let Msg::Selection(SelectionMsg::MessageClicked { .. }) = msg {
         assert_ne!(page.model().trace_hash(), hash, "{context}");

@@ -77,7 +77,7 @@ fn false_steps(name: &str, delay_ms: f64) -> Vec<String> {
         let step = next_step(&model).expect(name);
         try_next(&mut model);
         assert_eq!(model.notices.problem, None, "{name}: {}", step.label.en);
-        let is_over = |model: &Model| model.story.is_at_ending() || !model.playback.playing;
+        let is_over = |model: &Model| model.story.is_at_ending() || !model.playback.is_playing();
         let took_ms = watch(&mut model, LESSON_MS, is_over);
         let notes = model.story.notes().iter().filter(|note| note.moment.time >= step.from);
         let notes = notes.map(|note| note.text.en.as_str()).collect::<Vec<_>>().join("\n");
@@ -153,7 +153,7 @@ fn a_bare_name_keeps_its_run_and_plays_with_its_lesson() {
     for name in ["raft", "ring", "2pc", "kafka"] {
         let model = opened_with(Options::default(), name);
         assert_eq!(run(&model).scenario.requests, runs::open(name).requests, "{name}");
-        assert!(model.playback.playing && next_step(&model).is_some(), "{name}");
+        assert!(model.playback.is_playing() && next_step(&model).is_some(), "{name}");
     }
 }
 
@@ -303,7 +303,7 @@ fn a_step_that_ends_in_a_violation_states_its_point_and_offers_the_next() {
     for label in ["Write to both shards", "Skip the commit wait"] {
         assert_eq!(page.document().text(".try-next .step"), label);
         page.send(EditMsg::StepTaken);
-        page.wait_until(|model| model.story.is_at_ending() || !model.playback.playing);
+        page.wait_until(|model| model.story.is_at_ending() || !model.playback.is_playing());
     }
     page.document().assert_says(".told-note", "The later write gets the earlier timestamp");
     page.document().assert_says(".try-next .step", "^Wait again");

@@ -55,7 +55,7 @@ fn a_note_is_shown_while_its_scene_plays_and_a_seek_shows_the_latest() {
     page.send(PlaybackMsg::SoughtTo { time: time + 1 });
     assert_eq!(band(&page), first);
     page.send(StoryMsg::Continued);
-    page.wait_until(|model| !model.playback.playing);
+    page.wait_until(|model| !model.playback.is_playing());
     assert_eq!((band(&page), page.model().story.note), (leading, Some(2)));
 }
 
@@ -94,7 +94,7 @@ fn a_question_waits_for_its_moment_while_the_note_before_it_fades() {
     page.send(StoryMsg::Continued);
     page.wait(5);
     assert_eq!(page.document().text(".told-note p.faded"), before);
-    page.wait_until(|model| !model.playback.playing);
+    page.wait_until(|model| !model.playback.is_playing());
     page.document().assert_says(BAND, r"\?$");
     assert_eq!(page.document().count(".told-note .faded"), 0);
 }
@@ -216,7 +216,7 @@ mod thorough {
             let mut model = story(id);
             update(&mut model, Msg::Playback(PlaybackMsg::Played));
             let mut frames = 0;
-            while model.playback.playing && !model.is_at_last_note() {
+            while model.playback.is_playing() && !model.is_at_last_note() {
                 wait(&mut model, 100);
                 let (story, at) = (&model.story, run(&model).playhead);
                 let Some(note) = story.shown_note() else { continue };

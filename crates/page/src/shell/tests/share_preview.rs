@@ -141,7 +141,7 @@ fn a_link_opens_with_its_question_its_answer_and_its_moment() {
     for page in blocked_runs() {
         let playhead = page.run().playhead;
         page.send(SHARE);
-        assert_eq!((page.run().playhead, page.model().playback.playing), (playhead, false));
+        assert_eq!((page.run().playhead, page.model().playback.is_playing()), (playhead, false));
         assert_eq!(page.model().sharing.as_ref().expect("Share").heading.answer, "");
         page.document().assert_says(".lead .result", "voted yes");
         assert_reader_sees_the_same(&page);

@@ -56,7 +56,7 @@ fn one_transport_moves_all_sides() {
     assert!(times(&model).iter().all(|time| *time == times(&model)[0] && time.us() > 300_000));
     update(&mut model, Msg::Playback(PlaybackMsg::WentToEnd));
     update(&mut model, Msg::Playback(PlaybackMsg::FrameArrived { now_ms: 300.0 }));
-    assert!(!model.playback.playing);
+    assert!(!model.playback.is_playing());
 }
 
 #[test]

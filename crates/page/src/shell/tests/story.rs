@@ -47,7 +47,7 @@ fn play_to_stop(model: &mut Model) {
     for _ in 0..2_000 {
         wait(model, 20);
         let is_broken = model.story.violation == ViolationStage::Shown;
-        if model.story.reading.is_some() || is_broken || !model.playback.playing {
+        if model.story.reading.is_some() || is_broken || !model.playback.is_playing() {
             return;
         }
     }
@@ -98,7 +98,7 @@ fn play_waits_on_the_event_of_each_note() {
         update(&mut model, Msg::Story(StoryMsg::WentOn));
     }
     play_to_stop(&mut model);
-    assert!(!model.playback.playing && model.is_story_over());
+    assert!(!model.playback.is_playing() && model.is_story_over());
 }
 
 #[test]
@@ -113,7 +113,7 @@ fn a_figure_that_is_told_to_pauses_at_each_note() {
     for time in times {
         update(&mut model, Msg::Playback(PlaybackMsg::Played));
         play_to_stop(&mut model);
-        assert_eq!((model.playback.playing, run(&model).playhead.time), (false, time));
+        assert_eq!((model.playback.is_playing(), run(&model).playhead.time), (false, time));
     }
 }
 
@@ -133,7 +133,7 @@ fn notes_end_at_the_first_event_that_differs() {
     let mut model = story("paxos.crash");
     let notes = model.story.notes().to_vec();
     update(&mut model, Msg::Edit(EditMsg::ExperimentMade));
-    assert!(model.playback.playing, "the changed run plays by itself");
+    assert!(model.playback.is_playing(), "the changed run plays by itself");
     let difference = model.story.narration.difference.expect("another run");
     let told = model.story.notes().to_vec();
     let by_author = told.iter().take_while(|note| note.by_author).count();
@@ -255,7 +255,7 @@ fn a_broken_promise_stops_play_once() {
     update(&mut model, Msg::Story(StoryMsg::WentOn));
     assert_eq!(model.story.violation, ViolationStage::Shown, "a late press passes nothing by");
     wait(&mut model, 1_000);
-    assert!(!model.playback.playing);
+    assert!(!model.playback.is_playing());
     update(&mut model, Msg::Story(StoryMsg::ReasonShown { step: Some(0) }));
     assert_eq!(run(&model).playhead, violation.steps[0].moment);
     for _ in &violation.steps {
@@ -266,7 +266,7 @@ fn a_broken_promise_stops_play_once() {
     for _ in 0..20 {
         play_to_stop(&mut model);
         assert_eq!(model.story.violation, ViolationStage::Passed);
-        if !model.playback.playing {
+        if !model.playback.is_playing() {
             return;
         }
         update(&mut model, Msg::Story(StoryMsg::WentOn));

@@ -25,9 +25,9 @@ fn clicks_pick_the_node_and_its_side_while_play_waits() {
     press(&mut model, "k");
     press(&mut model, "t");
     [2, 3, 4, 1, 4].into_iter().for_each(|node| click(&mut model, node));
-    assert_eq!((faults(&model), model.playback.playing), (vec![twin(2, &[1, 3])], false));
+    assert_eq!((faults(&model), model.playback.is_playing()), (vec![twin(2, &[1, 3])], false));
     click(&mut model, 5);
-    assert_eq!((model.selection.tool, model.playback.playing), (Tool::Select, true));
+    assert_eq!((model.selection.tool, model.playback.is_playing()), (Tool::Select, true));
 }
 
 #[test]

@@ -8,7 +8,7 @@ use crate::state::panels::Tab;
 #[test]
 fn ui_full_opens_a_story_paused_at_its_start() {
     let page = Page::visit("?ui=full#paxos.crash");
-    assert_eq!((page.model().playback.playing, page.run().playhead.time), (false, Time::ZERO));
+    assert_eq!((page.model().playback.is_playing(), page.run().playhead.time), (false, Time::ZERO));
     assert!(page.link().starts_with("paxos.crash") && page.run().events > 20);
 }
 
@@ -17,7 +17,7 @@ fn keys_can_be_switched_off() {
     let page = Page::visit("?ui=full&keys=off#paxos.crash");
     page.press("ArrowRight");
     page.press(" ");
-    assert_eq!((page.model().playback.playing, page.run().playhead.time), (false, Time::ZERO));
+    assert_eq!((page.model().playback.is_playing(), page.run().playhead.time), (false, Time::ZERO));
 }
 
 #[test]

@@ -97,7 +97,7 @@ fn click(model: &mut Model, msg: SelectionMsg) -> Vec<Cmd> {
         cmds.extend(act(model, &[tool_act]));
     } else if is_among_servers(model, selected) {
         model.selection.menu = Some(Menu::Actions { of: selected, at });
-        model.playback.playing = false;
+        model.playback.pause();
     }
     cmds
 }

@@ -34,7 +34,7 @@ fn enter(model: &mut Model) -> Vec<Cmd> {
     });
     model.code = Some(Box::new(state));
     model.place = Place::Code;
-    model.playback.playing = false;
+    model.playback.pause();
     model.imported_trace = None;
     model.notices.problem = None;
     model.notices.banner = None;

@@ -134,7 +134,7 @@ fn report(model: &mut Model, stage: &Stage, failure: &Failure) -> Vec<Cmd> {
 
 pub fn complain(model: &mut Model, title: LocalizedText, failure: &Failure) -> Vec<Cmd> {
     let text = failure.text();
-    model.playback.playing = false;
+    model.playback.pause();
     model.notices.problem = Some(Problem::of_edit(title, text));
     Vec::new()
 }
@@ -231,7 +231,7 @@ fn show(model: &mut Model, shown: TestRun, playhead: Playhead) -> Vec<Cmd> {
         Playhead::ToFault(ms) => {
             playback::update::seek(model, shown.trace.time_us(ms).map_or(was_at, Time));
         }
-        Playhead::ToOpening if !has_start && !model.playback.playing => {
+        Playhead::ToOpening if !has_start && !model.playback.is_playing() => {
             model.move_playhead(opening);
         }
         Playhead::ToOpening | Playhead::Stays => {}

@@ -110,7 +110,7 @@ fn open_fault_form(model: &mut Model, index: Option<usize>) {
         Some(fault) => FaultDraft::of(fault),
         None => FaultDraft::new(&shown.plan, shown.trace.plan_ms(now_us), node),
     });
-    model.playback.playing = false;
+    model.playback.pause();
     model.selection.menu = None;
     show_setup(model);
 }

@@ -86,7 +86,7 @@ pub fn show(model: &mut Model, experiment: ValidExperiment) -> Vec<Cmd> {
     if std::mem::replace(&mut model.place, Place::Experiment) != Place::Experiment {
         cmds.push(Cmd::ScrollToTop);
     }
-    model.playback.playing = false;
+    model.playback.pause();
     model.imported_trace = None;
     model.panels.dropdown = None;
     model.notices.problem = None;

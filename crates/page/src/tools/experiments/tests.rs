@@ -91,7 +91,7 @@ fn a_point_opens_at_the_moment_at_which_it_was_measured() {
     let measured_us = state(&model).plot.find(mark).map(|(_, run)| run.value as u64);
     send(&mut model, ExperimentMsg::RunOpened { mark });
     let shown = model.playback.seek_target.unwrap_or(model.run().unwrap().playhead.time);
-    assert_eq!((Some(shown.us()), model.playback.playing), (measured_us, false));
+    assert_eq!((Some(shown.us()), model.playback.is_playing()), (measured_us, false));
 }
 
 #[test]

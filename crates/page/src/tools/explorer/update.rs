@@ -52,7 +52,7 @@ pub fn update(model: &mut Model, msg: ExplorerMsg) -> Vec<Cmd> {
 fn start(model: &mut Model, draft: Draft) -> Vec<Cmd> {
     let Some(run) = model.run() else { return Vec::new() };
     let events = if draft.here { run.playhead.applied } else { 0 };
-    model.playback.playing = false;
+    model.playback.pause();
     model.dialog = Some(Dialog::Explore);
     search(model, draft, events)
 }

@@ -28,7 +28,7 @@ pub fn open(model: &mut Model, files: &[File]) -> Vec<Cmd> {
         model.imported_history = Some(Rc::new(RefCell::new(Opened::new(files))));
     }
     model.place = Place::History;
-    model.playback.playing = false;
+    model.playback.pause();
     model.notices.problem = None;
     model.dialog = None;
     model.selection.menu = None;

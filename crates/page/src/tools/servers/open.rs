@@ -183,7 +183,7 @@ fn show(model: &mut Model, push: bool, fill: impl FnOnce(&mut Servers)) -> Vec<C
     cmds.extend(schedule(&mut servers));
     model.servers = Some(servers);
     model.place = Place::Servers;
-    model.playback.playing = false;
+    model.playback.pause();
     (model.notices.problem, model.notices.banner) = (None, None);
     (model.dialog, model.selection.menu, model.copied) = (None, None, None);
     cmds

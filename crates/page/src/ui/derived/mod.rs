@@ -180,14 +180,14 @@ impl DerivedState {
             self.run_key = Some(key);
         }
 
-        let frame_ms = if model.playback.playing { model.playback.frame_ms } else { None };
+        let frame_ms = if model.playback.is_playing() { model.playback.frame_ms } else { None };
         let period = frame_ms.map(|now_ms| (now_ms / CLOCK_PERIOD_MS) as u64);
         if std::mem::replace(&mut self.clock_key, period) != period || period.is_none() {
             self.clock = run.playhead.time;
         }
 
         let only_faults_matter =
-            model.playback.playing && !model.grid.shows_graph && run.shows_beliefs();
+            model.playback.is_playing() && !model.grid.shows_graph && run.shows_beliefs();
         let at = if only_faults_matter {
             PictureKey::AfterFaults(run.faults_applied())
         } else {

@@ -43,7 +43,7 @@ pub fn refresh(
     }
     derived.refresh_overview(run, (key, model.story.waits_at_notes));
 
-    let is_throttled = model.playback.playing && run.shows_grid();
+    let is_throttled = model.playback.is_playing() && run.shows_grid();
     let now_ms = if is_throttled { model.playback.frame_ms } else { None };
     let period = now_ms.map(|now_ms| (key, (now_ms / PANEL_PERIOD_MS) as u64));
     if std::mem::replace(&mut derived.panels_key, period) == period && period.is_some() {
@@ -54,7 +54,7 @@ pub fn refresh(
     let selected = model.selection.current.node();
     let alone = (run.cluster.nodes.len() > CROWD).then_some(selected);
     let alone = if key.focused { alone } else { Some(None) };
-    let time = (!model.playback.playing).then_some(at.time);
+    let time = (!model.playback.is_playing()).then_some(at.time);
 
     let state = StateKey { run: key, applied: at.applied, time, alone };
     if derived.state_key != Some(state) {

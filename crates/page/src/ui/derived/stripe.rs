@@ -23,7 +23,7 @@ pub struct StripeState {
 
 pub fn refresh(state: &mut StripeState, model: &Model, run: &Run) {
     let (at, lang) = (run.playhead, model.settings.lang);
-    let (is_announced, is_editable) = (!model.playback.playing, model.editable());
+    let (is_announced, is_editable) = (!model.playback.is_playing(), model.editable());
     let is_picking = is_editable && model.selection.tool == Tool::Corrupt;
     let is_for_touch =
         is_editable && model.layer() == Layer::Full && model.settings.layout == Layout::Narrow;

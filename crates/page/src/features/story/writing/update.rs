@@ -109,7 +109,7 @@ pub fn after_draft(model: &mut Model, show: impl FnOnce(&mut Model) -> Vec<Cmd>)
 /// Opens the note form with the unfinished note, or else at the playhead. There it edits an
 /// existing note that is not a question.
 fn begin(model: &mut Model) {
-    model.playback.playing = false;
+    model.playback.pause();
     if let Some(draft) = model.story.closed_note.take().or(model.story.writing.take()) {
         playback::update::seek(model, draft.at);
         model.story.writing = Some(draft);

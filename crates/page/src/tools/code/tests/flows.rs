@@ -192,7 +192,7 @@ fn playing_shows_every_message_in_flight_and_crosses_idle_time_quickly() {
     page.send(PlaybackMsg::Played);
     let trace = page.shown().trace.clone();
     let mut seen = vec![0];
-    while page.model.playback.playing {
+    while page.model.playback.is_playing() {
         let frame = Msg::from(PlaybackMsg::FrameArrived { now_ms: 16.0 * seen.len() as f64 });
         page.apply(frame);
         pace::follow(&mut page.model);
