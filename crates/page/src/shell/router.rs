@@ -28,8 +28,9 @@ use crate::state::text_scenario::TextMsg;
 /// Applies a message and returns the commands for the browser. If the message needs a chunk that
 /// has not loaded, the command is to fetch that and apply the message again.
 pub fn update(model: &mut Model, msg: Msg) -> Vec<Cmd> {
-    let generation = model.generation;
-    let outcome = route(model, &msg);
+    let mut outcome = route(model, &msg);
+    let take_edits = |cmds: &mut Vec<Cmd>| cmds.extract_if(.., |it| *it == Cmd::FollowEdit).count();
+    let is_edited = outcome.as_mut().map_or(0, take_edits) > 0;
     if msg.is_navigation() {
         model.notices.begin_navigation();
     }
@@ -55,7 +56,7 @@ pub fn update(model: &mut Model, msg: Msg) -> Vec<Cmd> {
             RingMsg::RequestMade { .. } | RingMsg::SliderMoved { slider: Slider::Weight(_), .. }
         )
     );
-    if model.generation != generation && !keeps_panel {
+    if is_edited && !keeps_panel {
         panels::update::after_edit(model);
     }
     if let Some(viewing) = VIEWING.get() {
@@ -69,7 +70,7 @@ pub fn update(model: &mut Model, msg: Msg) -> Vec<Cmd> {
     });
 
     // A written text gets the edit, and then decides what runs.
-    if model.generation != generation && model.text.edited_run.is_some() {
+    if is_edited && model.text.edited_run.is_some() {
         cmds.extend(update(model, TextMsg::Due.into()));
     }
     cmds

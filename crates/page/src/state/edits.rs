@@ -12,11 +12,24 @@ use splitbrain_sim::time::Time;
 
 use crate::state::document::Document;
 use crate::state::drafts::Item;
+use crate::state::msg::Cmd;
 use crate::state::playback::RunLength;
 use crate::state::ring::Slider;
 
 /// The most steps of Undo. The manual gives this number.
 pub(crate) const UNDO_MAX: usize = 200;
+
+/// What an edit has done: it has replaced the runs, and returns the commands that follow, or not.
+pub type Edited = Result<Vec<Cmd>, NotApplied>;
+
+/// Why the runs are as they were before an edit.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum NotApplied {
+    /// The edit gives the scenario that is open, or no scenario is open.
+    Unchanged,
+    /// The edit is not possible, and the page says why.
+    Refused,
+}
 
 /// The earlier versions of the scenario.
 #[derive(Clone, Debug, Default)]

@@ -213,6 +213,9 @@ pub enum Cmd {
     AddEntry,
     /// Shows the link to the present scenario in the address bar.
     ShowLink,
+    /// Brings the panels and a written text up to date with an edit. The router does that itself,
+    /// once the message is applied.
+    FollowEdit,
     /// Applies theme and language to the document.
     ApplyTheme,
     Remember {

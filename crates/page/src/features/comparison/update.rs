@@ -4,7 +4,7 @@ use splitbrain_catalog as catalog;
 use splitbrain_scenario::comparison::{self, Variant};
 use splitbrain_scenario::registry;
 
-use crate::features::edits::update::{edit, edit_and_grow};
+use crate::features::edits::apply::{Edit, Resume, apply_edit};
 use crate::features::playback;
 use crate::state::comparison::SideMsg;
 use crate::state::model::Model;
@@ -28,10 +28,7 @@ pub fn update(model: &mut Model, msg: SideMsg) -> Outcome {
         _ if !model.editable() => Vec::new(),
         SideMsg::Added { protocol } => add_side(model, protocol),
         SideMsg::Removed { side } => remove_side(model, side),
-        SideMsg::Kept { side } => match model.runs.get(side).map(|run| run.scenario.clone()) {
-            Some(alone) => edit(model, |scenario| *scenario = (*alone).clone()),
-            None => Vec::new(),
-        },
+        SideMsg::Kept { side } => keep_side(model, side),
     })
 }
 
@@ -66,12 +63,21 @@ fn add_side(model: &mut Model, protocol: &str) -> Vec<Cmd> {
     let like = Variant { protocol: run.scenario.protocol, params: run.scenario.params.clone() };
     let side = comparison::similar_side(&like, info, &protocols);
     let was_at_ending = model.story.shows_answer();
-    let cmds = edit_and_grow(model, |scenario| scenario.compared_with.push(side));
-    if model.notices.problem.is_none() {
-        model.story.restart = was_at_ending.then_some(Restart::AtEnd);
-        pick_side(model, model.runs.len() - 1);
-    }
+    let edit = Edit::played(|scenario| scenario.compared_with.push(side));
+    let Ok(cmds) = apply_edit(model, Edit { resume: Resume::No, ..edit }) else {
+        return Vec::new();
+    };
+    model.story.restart = was_at_ending.then_some(Restart::AtEnd);
+    pick_side(model, model.runs.len() - 1);
     cmds
+}
+
+/// Ends the comparison, and goes on with one of its sides.
+fn keep_side(model: &mut Model, side: usize) -> Vec<Cmd> {
+    let Some(alone) = model.runs.get(side).map(|run| run.scenario.clone()) else {
+        return Vec::new();
+    };
+    apply_edit(model, Edit::plain(|scenario| scenario.clone_from(&alone))).unwrap_or_default()
 }
 
 fn remove_side(model: &mut Model, side: usize) -> Vec<Cmd> {
@@ -81,7 +87,6 @@ fn remove_side(model: &mut Model, side: usize) -> Vec<Cmd> {
     if model.side > side || model.side + 1 == model.runs.len() {
         pick_side(model, model.side - 1);
     }
-    edit(model, |scenario| {
-        *scenario = comparison::without_side(scenario, side, &catalog::protocols())
-    })
+    let edit = Edit::plain(|it| *it = comparison::without_side(it, side, &catalog::protocols()));
+    apply_edit(model, edit).unwrap_or_default()
 }

@@ -16,7 +16,7 @@ use crate::features::diagram::functions::Diagrams;
 use crate::features::drafts::screen::Screen;
 use crate::features::drafts::storage::{Work, title_of_script};
 use crate::features::drafts::{steps, strings};
-use crate::features::edits::update::present_version;
+use crate::features::edits::history::present_version;
 use crate::features::sharing::import_export;
 use crate::features::{editor, edits, playback, search};
 use crate::state::document::Document;

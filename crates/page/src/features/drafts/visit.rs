@@ -5,7 +5,7 @@ use std::rc::Rc;
 use crate::features::diagram::functions::Diagrams;
 use crate::features::drafts::screen::Screen;
 use crate::features::drafts::unsaved::{is_unsaved, is_users_unsaved};
-use crate::features::edits::update::present_version;
+use crate::features::edits::history::present_version;
 use crate::features::open::open_fresh;
 use crate::features::search;
 use crate::state::drafts::Item;

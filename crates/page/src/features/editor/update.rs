@@ -12,8 +12,10 @@ use splitbrain_scenario::validate::{Place, ScenarioError};
 use splitbrain_script::error::ScriptError;
 
 use crate::features::editor::{pointed_line, strings as words};
-use crate::features::{edits, open};
+use crate::features::edits::apply::{Edit, InText, apply_edit};
+use crate::features::open;
 use crate::state::editor::{Draft, EditorMsg, OWN, WIDTH, WRAP};
+use crate::state::edits::NotApplied;
 use crate::state::model::{Model, Run};
 use crate::state::msg::{Cmd, Msg, Outcome, PageCmd};
 use crate::state::script::Script;
@@ -107,7 +109,9 @@ fn update_script(model: &mut Model, msg: EditorMsg) -> Vec<Cmd> {
         EditorMsg::RuleSwitched { name, value } => {
             let text = (scripts.with_constants)(&running, &[(&name, &value)]);
             match text.and_then(|text| changed(run, model.side, scripts, &text)) {
-                Ok(changed) => edits::update::edit(model, |scenario| *scenario = changed),
+                Ok(changed) => {
+                    apply_edit(model, Edit::plain(|it| *it = changed)).unwrap_or_default()
+                }
                 Err(error) => refuse(model, &error),
             }
         }
@@ -184,15 +188,15 @@ fn run_draft(model: &mut Model, scripts: &Scripts, draft: &Draft) -> Vec<Cmd> {
     model.playback.watched_until = run.playhead.time;
     // Undo is to return to the script that ran before.
     let typed = model.editor.draft.take();
-    let cmds = edits::update::edit(model, |scenario| *scenario = changed);
+    let edited = apply_edit(model, Edit::plain(|scenario| *scenario = changed));
     model.editor.draft = typed;
-    if model.notices.problem.is_none() {
+    if edited != Err(NotApplied::Refused) {
         let running = draft.text.clone();
         // A timer that is too long stops the script only once it is started.
         let errors = (scripts.errors)(&running);
         model.editor.draft = Some(Rc::new(Draft { running, errors, ..draft.clone() }));
     }
-    cmds
+    edited.unwrap_or_default()
 }
 
 /// Puts a saved text into the editor and runs it. An invalid one is shown over the open run.
@@ -267,8 +271,8 @@ fn search(model: &mut Model, scripts: &Scripts) -> Vec<Cmd> {
     let is_exercise = (scripts.shown)(text).len() < text.len();
     let mut cmds = Vec::new();
     if is_exercise {
-        cmds = edits::update::edit(model, |present| *present = scenario.clone());
-        edits::update::leave_text(model);
+        let edit = Edit::plain(|present| *present = scenario.clone());
+        cmds = apply_edit(model, Edit { text: InText::Leave, ..edit }).unwrap_or_default();
     }
     model.playback.pause();
     let budget = budget(model);

@@ -7,8 +7,16 @@ use splitbrain_scenario::scenario::Scenario;
 use splitbrain_scenario::validate::{Place, Problem, ScenarioError};
 
 use crate::features::notices::problems;
-use crate::state::model::Run;
+use crate::state::edits::NotApplied;
+use crate::state::model::{Model, Run};
+use crate::state::notices;
 use crate::ui::strings::sentences;
+
+/// Shows why an edit is not possible; the run stays as it is.
+pub fn refuse(model: &mut Model, why: LocalizedText) -> NotApplied {
+    model.notices.problem = Some(notices::Problem::of_edit(problems::not_possible(), why));
+    NotApplied::Refused
+}
 
 /// Says why `refused`, an edited copy of the run's scenario, is invalid.
 pub fn reason(run: &Run, refused: &Scenario, error: &ScenarioError) -> LocalizedText {

@@ -6,13 +6,15 @@ use splitbrain_sim::fault::{Fault, TimedFault};
 use splitbrain_sim::protocol::NodeId;
 use splitbrain_sim::time::Time;
 
-use crate::features::edits::update::{at_fixed_times, edit_and_grow, play_out, refuse, take};
+use crate::features::edits::apply::{Edit, InText, Resume, apply_edit};
+use crate::features::edits::refusal::refuse;
 use crate::features::faults::numbering::{in_script, keeping_twins, named_now, script_cluster};
 use crate::features::faults::offer::next_request;
 use crate::features::faults::timing::{edit_time, end_of_preloading};
 use crate::features::faults::{idle, strings as words, unsent};
 use crate::features::selection::in_flight;
 use crate::features::{dialogs, playback};
+use crate::state::edits::{Edited, NotApplied};
 use crate::state::faults::FaultMsg;
 use crate::state::model::{Dialog, Model};
 use crate::state::msg::{Cmd, PageCmd};
@@ -20,20 +22,24 @@ use crate::state::selection::{FaultMenu, Menu, Selection};
 use crate::ui::strings::faults::node_name;
 
 pub fn update(model: &mut Model, msg: FaultMsg) -> Vec<Cmd> {
-    match msg {
-        _ if !model.editable() => Vec::new(),
-        FaultMsg::FaultInjected { fault } => inject(model, fault),
-        FaultMsg::CrashedBeforeSending { node } => crash_before_sending(model, node),
-        FaultMsg::DiskLost { node } => lose_disk(model, node),
-        FaultMsg::CutDrawn { faults } if faults.is_empty() => Vec::new(),
-        FaultMsg::CutDrawn { faults } => inject_all(model, faults),
+    let edited = match msg {
+        _ if !model.editable() => return Vec::new(),
+        FaultMsg::FaultInjected { fault } => return inject(model, vec![timed(model, fault)]),
+        FaultMsg::CrashedBeforeSending { node } => return crash_before_sending(model, node),
+        FaultMsg::DiskLost { node } => return lose_disk(model, node),
+        FaultMsg::CutDrawn { faults } if faults.is_empty() => return Vec::new(),
+        FaultMsg::CutDrawn { faults } => {
+            let faults = faults.into_iter().map(|fault| at_playhead(model, fault)).collect();
+            return inject(model, faults);
+        }
         FaultMsg::LinkCut { a, b } => {
             model.selection.has_hit = true;
-            inject(model, Fault::Cut { a, b })
+            return inject(model, vec![timed(model, Fault::Cut { a, b })]);
         }
-        FaultMsg::AllHealed => inject(model, Fault::HealEverything),
+        FaultMsg::AllHealed => return inject(model, vec![timed(model, Fault::HealEverything)]),
         FaultMsg::FaultSentByHost { fault } => {
-            at_fixed_times(model, |model| edit_and_grow(model, |it| insert(it, fault)))
+            let edit = Edit::played(|scenario| insert(scenario, fault));
+            apply_edit(model, Edit { resume: Resume::No, text: InText::AmendAtFixedTimes, ..edit })
         }
         FaultMsg::FaultChanged { index, fault } => replace_fault(model, index, vec![fault]),
         FaultMsg::UnsentCrashSet { index, node, at } => set_unsent_crash(model, index, node, at),
@@ -51,12 +57,15 @@ pub fn update(model: &mut Model, msg: FaultMsg) -> Vec<Cmd> {
         FaultMsg::RequestRemoved { index } => {
             change_listed(model, |scenario| _ = take(&mut scenario.requests, index))
         }
-        FaultMsg::RequestBegun => match next_request(model) {
-            Some(request) => dialogs::open(model, Dialog::Request { node: request.node }),
-            None => Vec::new(),
-        },
-        FaultMsg::RequestAdded { request } => play_out(model, |scenario| ask(scenario, request)),
-    }
+        FaultMsg::RequestBegun => {
+            let form = next_request(model).map(|request| Dialog::Request { node: request.node });
+            return form.map_or_default(|form| dialogs::open(model, form));
+        }
+        FaultMsg::RequestAdded { request } => {
+            apply_edit(model, Edit::played(|scenario| ask(scenario, request)))
+        }
+    };
+    edited.unwrap_or_default()
 }
 
 /// Removes a fault, with its drops if it is a crash before sending, and returns its time and place.
@@ -75,8 +84,8 @@ fn take_fault(
 }
 
 /// Makes a fault a crash before sending, or moves such a crash to another node or time.
-fn set_unsent_crash(model: &mut Model, index: usize, node: NodeId, at: Time) -> Vec<Cmd> {
-    let Some(run) = model.run() else { return Vec::new() };
+fn set_unsent_crash(model: &mut Model, index: usize, node: NodeId, at: Time) -> Edited {
+    let run = model.run().ok_or(NotApplied::Unchanged)?;
 
     // What the node sends depends on the fault that is replaced.
     let mut without = Scenario::clone(run.edited());
@@ -85,15 +94,15 @@ fn set_unsent_crash(model: &mut Model, index: usize, node: NodeId, at: Time) -> 
         Some(faults) => replace_fault(model, index, faults),
         None => {
             let why = words::sends_nothing(&node_name(script_cluster(model, run), node));
-            refuse(model, why)
+            Err(refuse(model, why))
         }
     }
 }
 
 /// Replaces a fault with those of one instant, or with none removes it.
-fn replace_fault(model: &mut Model, index: usize, new: Vec<TimedFault>) -> Vec<Cmd> {
+fn replace_fault(model: &mut Model, index: usize, new: Vec<TimedFault>) -> Edited {
     let drops = model.run().map(unsent::drops_of_crashes).unwrap_or_default();
-    let (new_time, generation) = (new.first().map(|timed| timed.at), model.generation);
+    let new_time = new.first().map(|timed| timed.at);
     let cmds = change_listed(model, |scenario| {
         let Some((old_time, place)) = take_fault(scenario, index, &drops) else { return };
         for (offset, timed) in new.into_iter().enumerate() {
@@ -104,12 +113,10 @@ fn replace_fault(model: &mut Model, index: usize, new: Vec<TimedFault>) -> Vec<C
                 insert(scenario, timed);
             }
         }
-    });
+    })?;
 
     // A list of the clicked fault alone follows it, and closes without it.
-    if model.generation != generation
-        && let Some(Menu::Faults(FaultMenu { during: Some((from, to)), at })) = model.selection.menu
-    {
+    if let Some(Menu::Faults(FaultMenu { during: Some((from, to)), at })) = model.selection.menu {
         match new_time {
             Some(time) if (from..=to).contains(&time) => {}
             Some(time) => {
@@ -118,19 +125,18 @@ fn replace_fault(model: &mut Model, index: usize, new: Vec<TimedFault>) -> Vec<C
             None => model.close_menu(),
         }
     }
-    cmds
+    Ok(cmds)
 }
 
 /// Applies a change from the list of faults, which stays open. The run plays on once that closes.
-fn change_listed(model: &mut Model, change: impl FnOnce(&mut Scenario)) -> Vec<Cmd> {
+fn change_listed(model: &mut Model, change: impl FnOnce(&mut Scenario)) -> Edited {
     let Some(menu @ Menu::Faults(_)) = model.selection.menu else {
-        return change_faults(model, change);
+        return apply_edit(model, edit_of_faults(change));
     };
-    let generation = model.generation;
-    let cmds = edit_and_grow(model, |scenario| keeping_twins(scenario, change));
+    let cmds = apply_edit(model, Edit { resume: Resume::No, ..edit_of_faults(change) })?;
     model.selection.menu = Some(menu);
-    model.selection.has_paused_for_menu |= model.generation != generation;
-    cmds
+    model.selection.has_paused_for_menu = true;
+    Ok(cmds)
 }
 
 /// Crashes a node at the playhead, and drops what it has sent in this instant.
@@ -142,57 +148,57 @@ pub fn crash_before_sending(model: &mut Model, node: NodeId) -> Vec<Cmd> {
     let faults =
         drops.chain([Fault::Crash { node }]).map(|fault| TimedFault { at, fault }).collect();
     model.selection.current = Selection::Node(node);
-    inject_timed(model, faults)
+    inject(model, faults)
 }
 
-/// Adds a fault at the playhead. A crash waits until it would no longer lose preloaded data.
-pub fn inject(model: &mut Model, fault: Fault) -> Vec<Cmd> {
+/// A fault at the playhead. A crash waits until it would no longer lose preloaded data.
+pub fn timed(model: &Model, fault: Fault) -> TimedFault {
     if let (Fault::Crash { node }, None) = (&fault, model.playback.seek_target)
         && let Some(end) = model.run().and_then(|run| end_of_preloading(run, *node))
     {
-        return inject_ahead(model, TimedFault { at: end + 1, fault });
+        return TimedFault { at: end + 1, fault };
     }
-    inject_all(model, vec![fault])
+    at_playhead(model, fault)
 }
 
-/// Adds a fault after the playhead, and goes there. The edit comes first, so that Undo returns to
-/// the moment of the click.
-fn inject_ahead(model: &mut Model, timed: TimedFault) -> Vec<Cmd> {
-    let (at, before) = (timed.at, model.generation);
-    let cmds = inject_timed(model, vec![timed]);
-    if model.generation != before {
-        playback::update::seek(model, at);
+/// Gives a fault the playhead's time. It uses the focused side's node numbering.
+fn at_playhead(model: &Model, fault: Fault) -> TimedFault {
+    let at = edit_time(model, Some(&fault));
+    match model.run() {
+        Some(run) => TimedFault { at, fault: named_now(run, fault) },
+        None => TimedFault { at, fault },
     }
-    cmds
-}
-
-/// Adds faults at the playhead. They use the focused side's node numbering.
-fn inject_all(model: &mut Model, faults: Vec<Fault>) -> Vec<Cmd> {
-    let Some(run) = model.run() else { return Vec::new() };
-    let timed = |fault| TimedFault { at: edit_time(model, Some(&fault)), fault };
-    let faults = faults.into_iter().map(|fault| timed(named_now(run, fault))).collect();
-    inject_timed(model, faults)
 }
 
 /// Adds faults in one edit, each at its own time. Those without effect are left out.
-pub fn inject_timed(model: &mut Model, faults: Vec<TimedFault>) -> Vec<Cmd> {
+pub fn inject(model: &mut Model, faults: Vec<TimedFault>) -> Vec<Cmd> {
     let Some(run) = model.run() else { return Vec::new() };
     let effective = idle::effective(run, &faults);
     if let (None, Some(last)) = (effective.first(), faults.last()) {
         let why = idle::refusal(run, last);
         model.close_menu();
-        return refuse(model, why);
+        refuse(model, why);
+        return Vec::new();
     }
 
+    let ahead = faults.first().map(|first| first.at).filter(|at| *at > edit_time(model, None));
+    let selected = in_flight::selected(model).map(|_| model.selection.current);
     let faults = Vec::from_iter(effective.into_iter().map(|timed| in_script(run, timed)));
-    let selected = model.selection.current;
-    let is_sent = in_flight::selected(model).is_some();
-    let mut cmds =
-        change_faults(model, |scenario| faults.into_iter().for_each(|fault| add(scenario, fault)));
+    let add_all = |scenario: &mut Scenario| faults.into_iter().for_each(|it| add(scenario, it));
+    let edited = apply_edit(model, edit_of_faults(add_all));
+
+    // The playhead follows only now, so that Undo returns to the moment of the click.
+    if let (Ok(_), Some(at)) = (&edited, ahead) {
+        playback::update::seek(model, at);
+    }
     // What was sent before the fault keeps its number, so the keyboard can go on from there.
-    if is_sent && !model.playback.is_playing() {
+    if let Some(selected) = selected
+        && !model.playback.is_playing()
+    {
         model.selection.current = selected;
     }
+
+    let mut cmds = edited.unwrap_or_default();
     cmds.push(Cmd::Page(PageCmd::KeepFocus));
     cmds
 }
@@ -211,8 +217,9 @@ fn add(scenario: &mut Scenario, new: TimedFault) {
     insert(scenario, new);
 }
 
-fn change_faults(model: &mut Model, change: impl FnOnce(&mut Scenario)) -> Vec<Cmd> {
-    play_out(model, |scenario| keeping_twins(scenario, change))
+/// The usual edit, for a change after which the twins may need other numbers.
+fn edit_of_faults<'a>(change: impl FnOnce(&mut Scenario) + 'a) -> Edit<'a> {
+    Edit::played(|scenario| keeping_twins(scenario, change))
 }
 
 /// Sets the side of a node's twin at the playhead, without playing on. A side that was set at the
@@ -232,7 +239,7 @@ pub fn set_twin(model: &mut Model, node: NodeId, side: Vec<NodeId>) -> Vec<Cmd> 
             None => insert(scenario, timed),
         }
     };
-    edit_and_grow(model, |scenario| keeping_twins(scenario, set))
+    apply_edit(model, Edit { resume: Resume::No, ..edit_of_faults(set) }).unwrap_or_default()
 }
 
 /// Cuts a node off, and pauses. Further clicks move nodes to or from its side, as long as that
@@ -268,7 +275,8 @@ pub fn move_across_partition(model: &mut Model, node: NodeId) -> Vec<Cmd> {
         (1..run.cluster.nodes.len()).contains(&side.len()) && !before.is_some_and(is_idle);
     if !divides && !is_open {
         let why = idle::refusal(run, &own);
-        return refuse(model, why);
+        refuse(model, why);
+        return Vec::new();
     }
 
     if at < run.playhead.time {
@@ -282,7 +290,8 @@ pub fn move_across_partition(model: &mut Model, node: NodeId) -> Vec<Cmd> {
             insert(scenario, new);
         }
     };
-    let mut cmds = edit_and_grow(model, |scenario| keeping_twins(scenario, change));
+    let edit = Edit { resume: Resume::No, ..edit_of_faults(change) };
+    let mut cmds = apply_edit(model, edit).unwrap_or_default();
 
     model.selection.collected = Some((at, side));
     cmds.push(Cmd::Page(PageCmd::KeepFocus));
@@ -295,7 +304,9 @@ pub fn lose_disk(model: &mut Model, node: NodeId) -> Vec<Cmd> {
     let up = run.player.borrow().node(node, run.playhead).status != Status::Crashed;
     model.selection.current = Selection::Node(node);
     let crash = up.then_some(Fault::Crash { node });
-    inject_all(model, crash.into_iter().chain([Fault::RestartDiskLost { node }]).collect())
+    let faults = crash.into_iter().chain([Fault::RestartDiskLost { node }]);
+    let faults = faults.map(|fault| at_playhead(model, fault)).collect();
+    inject(model, faults)
 }
 
 /// Inserts a request in time order, after any at the same time.
@@ -308,4 +319,9 @@ pub fn ask(scenario: &mut Scenario, request: TimedRequest) {
 fn insert(scenario: &mut Scenario, fault: TimedFault) {
     let place = scenario.faults.partition_point(|other| other.at <= fault.at);
     scenario.faults.insert(place, fault);
+}
+
+/// Removes the item at `index`, if there is one.
+fn take<T>(list: &mut Vec<T>, index: usize) -> Option<T> {
+    (index < list.len()).then(|| list.remove(index))
 }

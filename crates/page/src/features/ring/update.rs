@@ -9,11 +9,13 @@ use splitbrain_scenario::scenario::{Scenario, TimedRequest};
 use splitbrain_sim::protocol::NodeId;
 use splitbrain_sim::request_text::RequestText;
 
-use crate::features::edits::update::{edit_and_grow, resuming, switch_rule};
+use crate::features::edits::apply::{Edit, Resume, apply_edit, play_on};
+use crate::features::edits::parameters::switch_rule;
 use crate::features::faults::numbering::keeping_twins;
 use crate::features::faults::timing::edit_time;
 use crate::features::faults::update::ask;
 use crate::features::playback;
+use crate::state::edits::{Edited, NotApplied};
 use crate::state::model::Model;
 use crate::state::msg::Cmd;
 use crate::state::ring::{RingAct, RingMsg, Slider, VIRTUAL_NODES_KEY, changes_ring, weight_word};
@@ -37,8 +39,10 @@ pub fn update(model: &mut Model, msg: RingMsg) -> Vec<Cmd> {
         RingMsg::SliderReleased => model.edits.slider = None,
         _ if !model.editable() => {}
         RingMsg::SliderMoved { slider, value } => return slide(model, slider, value),
-        RingMsg::NodeAdded => return resuming(model, add_node),
-        RingMsg::RequestMade { node, word } => return request(model, node, word),
+        RingMsg::NodeAdded => return add_node(model).unwrap_or_default(),
+        RingMsg::RequestMade { node, word } => {
+            return request(model, node, word).unwrap_or_default();
+        }
     }
     Vec::new()
 }
@@ -47,47 +51,38 @@ pub fn update(model: &mut Model, msg: RingMsg) -> Vec<Cmd> {
 fn slide(model: &mut Model, slider: Slider, value: u32) -> Vec<Cmd> {
     let goes_on = model.edits.slider == Some(slider);
     model.edits.slider = None;
-    let (generation, left) = (model.generation, model.drafts.left.len());
+    let left = model.drafts.left.len();
 
-    let cmds = match slider {
+    let edited = match slider {
         Slider::VirtualNodes => switch_rule(model, VIRTUAL_NODES_KEY, &value.to_string()),
         Slider::Weight(node) => {
-            weight_word(value).map_or_default(|word| request(model, node, word))
+            weight_word(value).map_or(Err(NotApplied::Unchanged), |word| request(model, node, word))
         }
     };
 
     // The run of the previous notch is neither a step nor a draft.
-    let is_edited = model.generation != generation;
-    if goes_on && is_edited {
+    if goes_on && edited.is_ok() {
         model.edits.undo.pop();
         model.drafts.left.truncate(left);
     }
-    model.edits.slider = (goes_on || is_edited).then_some(slider);
-    cmds
+    model.edits.slider = (goes_on || edited.is_ok()).then_some(slider);
+    edited.unwrap_or_default()
 }
 
 /// A request to a member at the playhead.
-pub fn request(model: &mut Model, node: NodeId, word: RequestText) -> Vec<Cmd> {
-    resuming(model, |model| add_request(model, node, word))
-}
-
-fn add_request(model: &mut Model, node: NodeId, word: RequestText) -> Vec<Cmd> {
-    let Some(run) = model.run() else { return Vec::new() };
+pub fn request(model: &mut Model, node: NodeId, word: RequestText) -> Edited {
+    let run = model.run().ok_or(NotApplied::Unchanged)?;
     let at = edit_time(model, None);
     let before = if changes_ring(word) { ring(model, run.playhead) } else { None };
-    let cmds = edit_and_grow(model, |scenario| ask(scenario, TimedRequest { at, node, word }));
-    if let Some(before) = before {
-        show_change(model, &before, node);
-    }
-    cmds
+    play_change(model, before, node, |scenario| ask(scenario, TimedRequest { at, node, word }))
 }
 
 /// Adds a spare node, and its request to join.
-fn add_node(model: &mut Model) -> Vec<Cmd> {
-    let Some(run) = model.run() else { return Vec::new() };
+fn add_node(model: &mut Model) -> Edited {
+    let run = model.run().ok_or(NotApplied::Unchanged)?;
     let specs: Vec<_> = run.cluster.params.iter().map(|param| param.spec).collect();
     let spare = specs.iter().find(|spec| spec.key == "spare");
-    let (Some(spare), Some(word)) = (spare, RingAct::Join.word("")) else { return Vec::new() };
+    let (spare, word) = spare.zip(RingAct::Join.word("")).ok_or(NotApplied::Unchanged)?;
     let more = (run.scenario.params.number(spare) + 1).to_string();
     let at = edit_time(model, None);
     let node = NodeId(run.cluster.originals().len() as u16);
@@ -97,11 +92,22 @@ fn add_node(model: &mut Model) -> Vec<Cmd> {
             ask(scenario, TimedRequest { at, node, word });
         }
     };
-    let cmds = edit_and_grow(model, |scenario| keeping_twins(scenario, add));
+    play_change(model, before, node, |scenario| keeping_twins(scenario, add))
+}
+
+/// Applies `change`, and plays on from where the request of node `by` changes the ring `before`.
+fn play_change(
+    model: &mut Model,
+    before: Option<Rc<RingPicture>>,
+    by: NodeId,
+    change: impl FnOnce(&mut Scenario),
+) -> Edited {
+    let cmds = apply_edit(model, Edit { resume: Resume::No, ..Edit::played(change) })?;
     if let Some(before) = before {
-        show_change(model, &before, node);
+        show_change(model, &before, by);
     }
-    cmds
+    play_on(model);
+    Ok(cmds)
 }
 
 /// The ring as its best-informed member sees it.

@@ -10,6 +10,7 @@ use splitbrain_sim::protocol::NodeId;
 use splitbrain_sim::time::Time;
 
 use crate::features::faults::timing::{is_in_flight, mid_flight};
+use crate::features::faults::update::{inject, timed};
 use crate::features::faults::{idle, lookup};
 use crate::features::logs;
 use crate::features::selection::click::{self, Effect, Spot};
@@ -171,14 +172,14 @@ fn click_node(model: &mut Model, node: NodeId, spot: Spot, at: Option<Point>) ->
         model.selection.current = Selection::Node(node);
     }
     match effect {
-        Effect::Inject(fault) => return faults::update::inject(model, fault),
+        Effect::Inject(fault) => return inject(model, vec![timed(model, fault)]),
         Effect::CrashBeforeSending => return faults::update::crash_before_sending(model, node),
         Effect::MoveAcrossPartition => return faults::update::move_across_partition(model, node),
         Effect::LoseDisk => return faults::update::lose_disk(model, node),
         Effect::Twin => return twin::click(model, node),
         Effect::Leave => {
             let Some(word) = leave_word() else { return Vec::new() };
-            return ring::update::request(model, node, word);
+            return ring::update::request(model, node, word).unwrap_or_default();
         }
         Effect::Weight => model.dialog = Some(Dialog::RingRequest { act: RingAct::Weight, node }),
         Effect::AskWhenToCrash => open_menu(model, Menu::WhenToCrash { node, at }),
@@ -228,7 +229,7 @@ fn click_message(model: &mut Model, message: u32, at: Option<Point>) -> Vec<Cmd>
         // A note keeps its messages in the picture after they have arrived.
         seek_flight(model, message);
     }
-    faults::update::inject(model, fault)
+    inject(model, vec![timed(model, fault)])
 }
 
 /// The fault that a tool for messages makes.
@@ -268,7 +269,7 @@ fn click_label(model: &mut Model, messages: &[u32], at: Option<Point>) -> Vec<Cm
     let Some(last) = hits.iter().map(|hit| hit.at).max() else { return Vec::new() };
     model.selection.has_hit = true;
     playback::update::seek(model, last);
-    faults::update::inject_timed(model, hits)
+    inject(model, hits)
 }
 
 /// Handles a click on a message's arrow in the diagram, as if on the message during its flight.

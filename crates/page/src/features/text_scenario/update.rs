@@ -18,6 +18,9 @@ use splitbrain_steps::{Source, absent, amend, amend_at_fixed_times, print, with_
 use crate::features::diagram::functions::{DiagramFunctions, Diagrams};
 use crate::features::drafts::replaced::replaces_most;
 use crate::features::editor::update::DEBOUNCE_MS;
+use crate::features::edits::apply::{Edit, apply_edit};
+use crate::features::edits::history::{add_step, present_version};
+use crate::features::edits::rerun::follow_text;
 use crate::features::notices::problems;
 use crate::features::open::open_fresh;
 use crate::features::sharing::import_export::scenario_link;
@@ -25,7 +28,7 @@ use crate::features::sharing::strings::text_error;
 use crate::features::story::writing::update::valid_part;
 use crate::features::text_scenario::reading::Reading;
 use crate::features::text_scenario::strings as words;
-use crate::features::{edits, playback, story};
+use crate::features::{playback, story};
 use crate::state::model::Model;
 use crate::state::msg::{Cmd, Outcome};
 use crate::state::playback::RunLength;
@@ -77,10 +80,10 @@ fn is_about_diagram(model: &Model) -> bool {
 /// Draws the typed diagram, and finds the steps and the mistake of its text.
 fn follow_diagram(model: &mut Model, diagrams: &DiagramFunctions) -> Vec<Cmd> {
     let cmds = model.text.typed.take().map(|text| {
-        let before = edits::update::present_version(model);
+        let before = present_version(model);
         let cmds = (diagrams.show)(model, &text);
         if let Some(before) = before.filter(|it| it.document.diagram() != Some(&text)) {
-            edits::update::add_step(model, before, None, Time::ZERO);
+            add_step(model, before, None, Time::ZERO);
         }
         cmds
     });
@@ -97,7 +100,7 @@ fn leave_diagram(model: &mut Model, text: &str) -> Outcome {
     let reading = read(model, text, None)?;
     // Undo is to return to the diagram that was drawn before.
     model.text.typed = None;
-    let before = edits::update::present_version(model);
+    let before = present_version(model);
     if let Some(scenario) = reading.scenario() {
         model.in_same_draft(|model| _ = open_fresh(model, scenario.clone(), None));
         model.show_text();
@@ -105,7 +108,7 @@ fn leave_diagram(model: &mut Model, text: &str) -> Outcome {
 
     if let Some(before) = before {
         let after = reading.scenario().map(|it| &**it);
-        edits::update::add_step(model, before, after, Time::ZERO);
+        add_step(model, before, after, Time::ZERO);
     }
     adopt(model, text.into(), reading);
     show_ending(model);
@@ -135,12 +138,13 @@ fn run(model: &mut Model, text: String) -> Outcome {
     let reading = read(model, &text, None)?;
     // Undo is to return to the text that ran before.
     model.text.typed = None;
-    let (before, generation) = (edits::update::present_version(model), model.generation);
+    let before = present_version(model);
+    let mut is_new_run = false;
     if let Some(scenario) = reading.scenario().cloned() {
         // Otherwise every pause in typing would keep a run and close Share.
         model.playback.watched_until = Time::ZERO;
         let dialog = model.dialog.take();
-        edits::update::commit(model, scenario.clone());
+        is_new_run = apply_edit(model, Edit::replacing(scenario.clone())).is_ok();
         model.dialog = dialog;
         model.edits.aimed_at.clear();
         model.playback.length = RunLength::default();
@@ -149,23 +153,26 @@ fn run(model: &mut Model, text: String) -> Outcome {
     }
 
     // A text that has been deleted key by key gives no new run, but Undo is to bring it back too.
-    if model.generation == generation
+    if !is_new_run
         && let Some(before) = before
         && before.document.text.current().is_some_and(|old| replaces_most(&old.text, &text))
     {
         let scenario = before.document.scenario.clone();
-        edits::update::add_step(model, before, scenario.as_deref(), Time::ZERO);
+        add_step(model, before, scenario.as_deref(), Time::ZERO);
     }
     adopt(model, text, reading);
     show_ending(model);
-    Ok(vec![Cmd::ShowLink, Cmd::ApplyTheme])
+
+    let mut cmds = vec![Cmd::ShowLink, Cmd::ApplyTheme];
+    cmds.extend(is_new_run.then_some(Cmd::FollowEdit));
+    Ok(cmds)
 }
 
 /// Writes the edits that have made the open run of `before` into the written text, and runs that.
 fn write_edit(model: &mut Model, before: &ValidScenario) -> Outcome {
     let after = model.run().and_then(|run| run.whole.clone());
     let Some((after, (text, script))) = after.zip(written_source(model, before)) else {
-        edits::update::leave_text(model);
+        model.text.edited_run = None;
         return Ok(Vec::new());
     };
     absent(&text).map_or(Ok(()), Err)?;
@@ -177,7 +184,7 @@ fn write_edit(model: &mut Model, before: &ValidScenario) -> Outcome {
             Some((with_script(source, (before, &after), SCRIPT_FILE)?, Some(edited)))
         });
     let Some((text, script)) = amended else {
-        edits::update::leave_text(model);
+        model.text.edited_run = None;
         return Ok(Vec::new());
     };
 
@@ -187,7 +194,7 @@ fn write_edit(model: &mut Model, before: &ValidScenario) -> Outcome {
         // The text says how long its run is.
         model.playback.length.grows = false;
         if *scenario != after {
-            edits::update::follow_text(model, scenario.clone());
+            follow_text(model, scenario);
         }
         // A reader's edit may make the author's notes false, but a writer has them in view.
         if model.editor.shows_write {

@@ -69,6 +69,7 @@ fn run(store: &Rc<Store>, explorer: &Rc<Explorer>, cmd: Cmd) {
         | Cmd::AddEntry
         | Cmd::Append { .. }
         | Cmd::ShowLink
+        | Cmd::FollowEdit
         | Cmd::ApplyTheme
         | Cmd::Remember { .. }
         | Cmd::Simulate

@@ -147,7 +147,8 @@ impl Platform for Browser {
                 WebStorage::Local
                     .set(key, &(WebStorage::Local.get(key).unwrap_or_default() + &value));
             }
-            Cmd::ShowLink | Cmd::Simulate | Cmd::DrawSeed | Cmd::Fetch { .. } => {}
+            Cmd::ShowLink | Cmd::FollowEdit | Cmd::Simulate | Cmd::DrawSeed | Cmd::Fetch { .. } => {
+            }
             Cmd::RunExperiment => {
                 if let Some(run) = RUN_EXPERIMENT.get() {
                     run(self.store.clone());

@@ -18,7 +18,7 @@ use yew::prelude::*;
 
 use super::document::Document;
 use super::{fresh, run};
-use crate::features::edits::update::edit;
+use crate::features::edits::apply::{Edit, apply_edit};
 use crate::features::gallery::progress;
 use crate::shell::app::{callbacks, derive, frame};
 use crate::shell::chunks::{EDITING, loaded_views};
@@ -131,7 +131,7 @@ impl Page {
 
     /// Edits the scenario in a way that no control offers.
     pub fn edit(&self, change: impl FnOnce(&mut Scenario)) {
-        edit(&mut Host::model(&*self.store.0).borrow_mut(), change);
+        _ = apply_edit(&mut Host::model(&*self.store.0).borrow_mut(), Edit::plain(change));
         self.send(SelectionMsg::Deselected);
     }
 

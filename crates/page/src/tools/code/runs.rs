@@ -221,6 +221,7 @@ fn show(model: &mut Model, shown: TestRun, playhead: Playhead) -> Vec<Cmd> {
             model.notices.banner = None;
             model.selection.current =
                 retained_selection(model.selection.current, &before.trace, &shown.trace);
+            cmds.push(Cmd::FollowEdit);
         }
         None => {
             model.panels.timeline_view = TimelineView::Diagram;

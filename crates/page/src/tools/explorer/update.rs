@@ -10,9 +10,10 @@ use splitbrain_scenario::scenario::Scenario;
 use splitbrain_sim::time::Time;
 
 use crate::features::editor::exercise::is_solved;
+use crate::features::edits::apply::{Edit, apply_edit, overwrites_entry};
 use crate::features::gallery::progress;
 use crate::features::sharing::import_export;
-use crate::features::{editor, edits, panels, playback};
+use crate::features::{editor, panels, playback};
 use crate::state::explorer::{
     Draft, ExplorerMsg, FUTURES, MOMENTS, SCRIPT_ROUNDS, Task, ViolationShare,
 };
@@ -250,8 +251,8 @@ fn open(model: &mut Model, payload: String, property: Option<usize>) -> Vec<Cmd>
     let names = model.run().map(|run| run.player.borrow().names().clone()).unwrap_or_default();
     let found = found.with_names(&names, &catalog::protocols());
 
-    let mut cmds = edits::update::commit(model, found);
-    if cmds == [Cmd::ShowLink] {
+    let mut cmds = apply_edit(model, Edit::replacing(found)).unwrap_or_default();
+    if overwrites_entry(&cmds) {
         cmds.insert(0, Cmd::ShowPayload { payload, push: true });
     }
     if !is_script {

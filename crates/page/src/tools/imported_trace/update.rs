@@ -290,6 +290,7 @@ fn show(model: &mut Model, opened: &ImportedTrace, before: &Trace) {
     };
     show_runs(model, vec![run(opened)], Time::ZERO);
     model.move_playhead(here);
+    model.panels.inspects = false;
     model.selection.current = match (selected, model.selection.current) {
         (Some(event), _) => Selection::Event(event as u32),
         (None, Selection::Node(node)) if node.index() < opened.shown.hosts.len() => {

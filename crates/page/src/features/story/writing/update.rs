@@ -10,10 +10,11 @@ use splitbrain_scenario::prediction::is_question;
 use splitbrain_scenario::scenario::{Scenario, Story, StoryNote};
 use splitbrain_sim::time::Time;
 
-use crate::features::edits::update::edit;
+use crate::features::edits::apply::{Edit, apply_edit};
 use crate::features::playback;
 use crate::features::story::narrator;
 use crate::features::story::writing::heading;
+use crate::state::edits::{Edited, NotApplied};
 use crate::state::model::{Model, Run};
 use crate::state::msg::Cmd;
 use crate::state::story::{NoteDraft, Restart, WritingMsg};
@@ -40,10 +41,11 @@ pub fn update(model: &mut Model, msg: WritingMsg) -> Vec<Cmd> {
             model.story.writing = None;
         }
         WritingMsg::NoteDiscarded => model.story.writing = None,
-        WritingMsg::NoteWritten => return finish(model),
+        WritingMsg::NoteWritten => return finish(model).unwrap_or_default(),
         WritingMsg::NoteRemoved { old } => {
             model.story.writing = None;
-            return write(model, |story| story.notes.retain(|note| *note != old));
+            let remove = |story: &mut Story| story.notes.retain(|note| *note != old);
+            return write(model, remove).unwrap_or_default();
         }
         WritingMsg::QuestionTyped { text } => {
             return heading::typed(model, |it| it.question = text);
@@ -74,10 +76,10 @@ pub fn save_heading(model: &mut Model) -> Vec<Cmd> {
     let (title, summary) = (LocalizedText::same(typed.question), LocalizedText::same(typed.answer));
     let story = Story { title, summary, notes: true_notes(model), ..old };
     let (steps, dialog) = (model.edits.undo.len(), model.dialog.take());
-    let cmds = edit_story(model, |it| *it = story);
+    let edited = edit_story(model, |it| *it = story);
     model.dialog = dialog;
-    if model.notices.problem.is_some() {
-        return cmds;
+    if edited == Err(NotApplied::Refused) {
+        return Vec::new();
     }
     model.story.opened = model.run().and_then(|run| run.whole.clone());
     playback::update::seek_within_instant(model, playhead);
@@ -89,7 +91,7 @@ pub fn save_heading(model: &mut Model) -> Vec<Cmd> {
         }
         sharing.saved_at_step = Some(model.edits.undo.len());
     }
-    cmds
+    edited.unwrap_or_default()
 }
 
 /// Saves the note that is being typed, then calls `show`, for example to share the story. If the
@@ -98,11 +100,13 @@ pub fn after_draft(model: &mut Model, show: impl FnOnce(&mut Model) -> Vec<Cmd>)
     model.story.writing.take_if(|draft| draft.text.trim().is_empty());
     let Some(draft) = model.story.writing.clone() else { return show(model) };
     model.notices.problem = None;
-    let mut cmds = update(model, WritingMsg::NoteWritten);
-    match model.notices.problem {
-        Some(_) => model.story.writing = Some(draft),
-        None => cmds.extend(show(model)),
+    let edited = finish(model);
+    if edited == Err(NotApplied::Refused) {
+        model.story.writing = Some(draft);
+        return Vec::new();
     }
+    let mut cmds = edited.unwrap_or_default();
+    cmds.extend(show(model));
     cmds
 }
 
@@ -127,9 +131,9 @@ fn begin(model: &mut Model) {
 
 /// Saves the draft as a note and shows it, even if a violation is at the same moment. An empty
 /// draft removes the note that it was editing.
-fn finish(model: &mut Model) -> Vec<Cmd> {
-    let Some(draft) = model.story.writing.take() else { return Vec::new() };
-    let NoteDraft { mut at, text, old } = draft;
+fn finish(model: &mut Model) -> Edited {
+    let NoteDraft { mut at, text, old } =
+        model.story.writing.take().ok_or(NotApplied::Unchanged)?;
 
     let mut notes = true_notes(model);
     let is_old = |note: &StoryNote| Some(note) == old.as_ref();
@@ -155,19 +159,17 @@ fn finish(model: &mut Model) -> Vec<Cmd> {
         place = Some(last);
     }
 
-    let generation = model.generation;
     let is_narrated = model.run().is_some_and(|run| {
         let story = &run.edited().story;
         story.directs() && !is_annotated(story)
     });
     let cmds = if model.story.is_changed() || !is_narrated {
-        annotate(model, notes)
+        annotate(model, notes)?
     } else {
-        write(model, |story| story.notes = notes)
+        write(model, |story| story.notes = notes)?
     };
-    model.story.restart =
-        if model.generation == generation { None } else { place.map(Restart::AtNote) };
-    cmds
+    model.story.restart = place.map(Restart::AtNote);
+    Ok(cmds)
 }
 
 /// Returns the number of `notes` that belong to events at or before the time `at`.
@@ -182,36 +184,33 @@ fn notes_until(model: &Model, notes: &[StoryNote], at: Time) -> usize {
 }
 
 /// Applies `change` to the story, and keeps the notes tied to the run that they were written for.
-fn write(model: &mut Model, change: impl FnOnce(&mut Story)) -> Vec<Cmd> {
+fn write(model: &mut Model, change: impl FnOnce(&mut Story)) -> Edited {
     let original = model.run().and_then(|run| narrator::original(model, run.edited()));
-    let cmds = edit_story(model, change);
-    let Some(present) = model.run().and_then(|run| run.whole.clone()) else { return cmds };
-    if model.notices.problem.is_none() {
+    let edited = edit_story(model, change);
+    let Some(present) = model.run().and_then(|run| run.whole.clone()) else { return edited };
+    if edited != Err(NotApplied::Refused) {
         let story = present.story.clone();
         let written_for = original.map(|run| Scenario { story, ..run.to_scenario() });
         model.story.opened =
             written_for.and_then(|run| catalog::validate(run).ok()).or(Some(present));
     }
-    cmds
+    edited
 }
 
 /// Applies `change` to the story without keeping an earlier run, because the run stays the same.
-fn edit_story(model: &mut Model, change: impl FnOnce(&mut Story)) -> Vec<Cmd> {
-    let seen = model.playback.watched_until;
-    model.playback.watched_until = Time::ZERO;
-    let cmds = edit(model, |scenario| {
+fn edit_story(model: &mut Model, change: impl FnOnce(&mut Story)) -> Edited {
+    let edit = Edit::plain(|scenario| {
         change(&mut scenario.story);
         scenario.story.origin = origin_of(&scenario.story);
     });
-    model.playback.watched_until = seen;
-    cmds
+    apply_edit(model, Edit { is_same_run: true, ..edit })
 }
 
 /// Makes `notes` those of the present run, to be told among its generated ones.
-fn annotate(model: &mut Model, notes: Vec<StoryNote>) -> Vec<Cmd> {
+fn annotate(model: &mut Model, notes: Vec<StoryNote>) -> Edited {
     let lang = model.settings.lang;
     let entry = model.run().and_then(|run| run.edited().base).and_then(catalog::entry);
-    let cmds = edit_story(model, |story| {
+    let edited = edit_story(model, |story| {
         story.notes = notes;
         // The summary of the gallery tells of another run.
         if entry.is_some_and(|entry| (entry.make)().story.summary == story.summary) {
@@ -230,10 +229,10 @@ fn annotate(model: &mut Model, notes: Vec<StoryNote>) -> Vec<Cmd> {
             };
         }
     });
-    if model.notices.problem.is_none() {
+    if edited != Err(NotApplied::Refused) {
         model.story.opened = model.run().and_then(|run| run.whole.clone());
     }
-    cmds
+    edited
 }
 
 /// Returns the story's notes whose events still happen.
