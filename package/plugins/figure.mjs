@@ -42,7 +42,7 @@ function openingTag(names) {
   return `<figure${id ? ` id="${id}"` : ""}${classes && ` class="${classes}"`}>`;
 }
 
-/** The file that the first line of a block names, without its keys. As in crates/render/src/open.rs. */
+/** The file that the first line of a block names, without its keys. As in crates/extras/renderer/src/open.rs. */
 export const namedFile = (run) => run.match(/^[^?]*\.(?:sb|json|scenario|mmd|mermaid)(?=\?|$)/)?.[0];
 
 /**

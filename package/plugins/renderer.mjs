@@ -1,5 +1,5 @@
 // The renderer: the code of `splitbrain render` as a WebAssembly module. It takes and returns JSON, which
-// crates/render/src/bin/renderer.rs describes.
+// crates/extras/renderer/src/bin/renderer.rs describes.
 import { existsSync, readFileSync } from "node:fs";
 import { createRequire } from "node:module";
 import { fileURLToPath } from "node:url";

@@ -44,7 +44,7 @@ def link_parts(link: str) -> tuple[str, str]:
 
 
 def named_file(run: str) -> str | None:
-    """The file that a block's first line names, without its keys. As in crates/render/src/open.rs."""
+    """The file that a block's first line names, without its keys. As in crates/extras/renderer/src/open.rs."""
     file = run.partition("?")[0]
     return file if file.endswith((".sb", ".json", ".scenario", ".mmd", ".mermaid")) else None
 

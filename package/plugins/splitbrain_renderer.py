@@ -1,6 +1,6 @@
 """
 The renderer: the code of `splitbrain render` as a WebAssembly module, run by Wasmtime. It takes and returns JSON,
-which crates/render/src/bin/renderer.rs describes.
+which crates/extras/renderer/src/bin/renderer.rs describes.
 """
 
 from __future__ import annotations

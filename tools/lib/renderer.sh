@@ -11,7 +11,7 @@ tools/install.sh web_target
 say "building the renderer"
 # Naming the page gives the crates the features that they have there.
 build=(cargo build --quiet --locked --target "$WASM_TARGET" --profile "$profile"
-    -p splitbrain-page -p splitbrain-render --bin renderer)
+    -p splitbrain-page -p splitbrain-renderer --bin renderer)
 built=$(target_dir)/$WASM_TARGET/$profile/renderer.wasm
 mkdir -p "$(dirname "$2")"
 if [ "$profile" = page ]; then

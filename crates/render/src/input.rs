@@ -1,47 +1,39 @@
-//! Decides what an input is: a file, a pasted text, an argument, or the text of an element. The
-//! page, the renderer and the commands all ask [`classify`], and
-//! [`Destination`](crate::destination::Destination) where a link leads.
+//! Decides which of the visualizer's inputs a file, a pasted text or the text of an element is.
+//! [`Destination`](crate::destination::Destination) tells where a link leads.
 
 use html_escape::decode_html_entities;
 use splitbrain_catalog::hints::is_known_name;
-pub use splitbrain_import::InputKind;
-use splitbrain_import::trace::read::Source;
-use splitbrain_import::trace::read::formats::has_trace_format;
-use splitbrain_import::{DecodedFile, decode, detect_decoded};
 use splitbrain_mermaid::detect::{EXTENSIONS as MERMAID_EXTENSIONS, is_mermaid};
-use splitbrain_scenario::link::repair::sealed_link_in;
+use splitbrain_scenario::encoding::DecodedFile;
+pub use splitbrain_scenario::input::InputKind;
+use splitbrain_scenario::input::{SCRIPT_EXTENSION, detect};
 use splitbrain_scenario::text::{BYTES_MAX, EXTENSION, after_keyword, is_scenario, name_in_header};
-use splitbrain_servers::detect::is_servers;
 
-const TRACE_EXTENSIONS: [&str; 4] = [".log", ".jsonl", ".out", ".itf.json"];
+const LOG_EXTENSIONS: [&str; 4] = [".log", ".jsonl", ".out", ".itf.json"];
 
 /// Classifies an input. `name` is the name of its file, or empty if it has none.
 ///
-/// The first kind that is recognized wins: Mermaid, steps, a script, a link with its checksum, a
-/// history, a scenario in JSON, a trace, servers. What is left is a link if it is one line, or else
-/// a log.
-pub fn classify<'a>(name: &str, bytes: &'a [u8]) -> InputKind<'a> {
-    classify_decoded(name, &decode(bytes))
+/// The first kind that is recognized wins: Mermaid, steps, a script, a picture, a scenario in JSON.
+/// What is left is a link.
+pub fn classify_decoded<'a>(name: &str, file: &DecodedFile<'a>) -> InputKind<'a> {
+    match classify_written(name, file, |_| is_named_as_log(name)) {
+        Some(written) => file.invalid.map_or(written, InputKind::Invalid),
+        None => detect(name, file),
+    }
 }
 
-/// Like [`classify`], for a file that has been decoded.
-pub fn classify_decoded<'a>(name: &str, file: &DecodedFile<'a>) -> InputKind<'a> {
-    if let Some(written) = of_written(name, file) {
-        return file.invalid.map_or(written, InputKind::Invalid);
-    }
-    match detect_decoded(name, file) {
-        InputKind::Link(text) if sealed_link_in(&text).is_none() && has_servers(name, &text) => {
-            InputKind::Servers(Source::of_text(name, &text))
-        }
-        InputKind::Trace(source) if has_servers(name, &source.text) => {
-            file.invalid.map_or(InputKind::Servers(source), InputKind::Invalid)
-        }
-        kind => kind,
-    }
+/// Whether a file's name shows that a program has written it.
+pub fn is_named_as_log(name: &str) -> bool {
+    LOG_EXTENSIONS.iter().any(|extension| name.ends_with(extension))
 }
 
 /// A Mermaid diagram, the steps of a scenario, or the content of a figure's block or element.
-fn of_written(name: &str, file: &DecodedFile) -> Option<InputKind<'static>> {
+/// `is_log` is asked about a text whose first line only resembles that of a scenario.
+pub fn classify_written(
+    name: &str,
+    file: &DecodedFile,
+    is_log: impl Fn(&str) -> bool,
+) -> Option<InputKind<'static>> {
     let is_named = name.ends_with(EXTENSION);
     // In UTF-16, a text has twice as many bytes.
     let is_named_mermaid = MERMAID_EXTENSIONS.iter().any(|extension| name.ends_with(extension));
@@ -59,23 +51,14 @@ fn of_written(name: &str, file: &DecodedFile) -> Option<InputKind<'static>> {
     }
 
     // A scenario in JSON may have any name.
-    let is_steps = has_steps(name, &text) || is_named && !text.trim_start().starts_with('{');
+    let is_steps = has_steps(&text, is_log) || is_named && !text.trim_start().starts_with('{');
     is_steps.then_some(InputKind::Steps(text))
 }
 
-/// Whether the name or the format of a text shows that it is a trace, and not just any text.
-pub fn is_surely_trace(name: &str, text: &str) -> bool {
-    TRACE_EXTENSIONS.iter().any(|extension| name.ends_with(extension)) || has_trace_format(text)
-}
-
 /// Whether a text is meant as a scenario. After a known name, any mistake is the scenario's.
-fn has_steps(name: &str, text: &str) -> bool {
-    let is_known = |name: &str| name.ends_with(".sb") || is_known_name(name);
-    is_scenario(text) || name_in_header(text).is_some_and(is_known) && !is_surely_trace(name, text)
-}
-
-fn has_servers(name: &str, text: &str) -> bool {
-    is_servers(text) && !is_surely_trace(name, text)
+fn has_steps(text: &str, is_log: impl Fn(&str) -> bool) -> bool {
+    let is_known = |name: &str| name.ends_with(SCRIPT_EXTENSION) || is_known_name(name);
+    is_scenario(text) || name_in_header(text).is_some_and(is_known) && !is_log(text)
 }
 
 /// Classifies the content of a figure's block, which is a text or begins with a link.

@@ -1,9 +1,9 @@
-//! Renders a scenario's link or a file as an SVG image, without a browser. The command `render`,
-//! the npm package, the Python wheel and the page's Share dialog all use this crate.
+//! Draws a run or a diagram as an SVG image, without a browser. The command `render`, the npm
+//! package, the Python wheel and the page's Share dialog all use this crate.
 //!
-//! Start with [`open::open_link`] and [`open::open_file`], which parse the input.
-//! [`picture::Subject::draw`] then takes the [`options::Options`] and returns a
-//! [`picture::Picture`] with the SVG text.
+//! Start with [`picture::Subject::draw`], which takes the [`options::Options`] and returns a
+//! [`picture::Picture`] with the SVG text. `splitbrain-renderer` opens links and files, and has the
+//! subjects of the tools.
 
 pub mod animation;
 pub mod destination;
@@ -11,13 +11,10 @@ pub mod display;
 mod extent;
 pub mod input;
 pub mod mermaid;
-pub mod open;
 pub mod options;
 pub mod picture;
 pub mod player;
-pub mod plot;
 pub mod rows;
 pub mod run;
 pub mod still;
-pub mod trace;
 pub mod words;

@@ -4,8 +4,6 @@ use std::ops::RangeInclusive;
 
 use splitbrain_base::lang::{Lang, StaticText};
 use splitbrain_draw::figure::{FigureKind, THEMES, WIDTH};
-use splitbrain_experiment::plot::PlotKind;
-use splitbrain_experiment::statistics::Statistic;
 use splitbrain_presentation::events::diagram::hideable::Hideable;
 use splitbrain_sim::time::Time;
 
@@ -21,25 +19,16 @@ pub enum View {
     /// What an embedded figure shows.
     Player,
     Run(FigureKind),
-    Plot(PlotKind),
+    /// A plot by its name, which the subject interprets.
+    Plot(&'static str),
 }
 
 impl View {
-    pub const ALL: [View; 7] = [
-        View::Player,
-        View::Run(FigureKind::Cluster),
-        View::Run(FigureKind::Spacetime),
-        View::Run(FigureKind::Ring),
-        View::Plot(PlotKind::Cdf),
-        View::Plot(PlotKind::Line),
-        View::Plot(PlotKind::HeatMap),
-    ];
-
     pub fn name(self) -> &'static str {
         match self {
             View::Player => "player",
             View::Run(kind) => kind.name(),
-            View::Plot(kind) => kind.key(),
+            View::Plot(name) => name,
         }
     }
 }
@@ -49,7 +38,8 @@ pub struct Options {
     pub view: Option<View>,
     /// Draws the player so that it plays by itself.
     pub animate: bool,
-    pub statistic: Option<Statistic>,
+    /// What a plot shows, by its name.
+    pub statistic: Option<String>,
     pub at: Option<Time>,
     pub from: Time,
     pub show: Vec<Hideable>,
@@ -93,7 +83,7 @@ impl Options {
             || self.view.is_none() && (self.animate || self.display.view == "table")
     }
 
-    /// Whether only an experiment can be meant.
+    /// Whether only a subject with plots can be meant.
     pub fn is_plot(&self) -> bool {
         matches!(self.view, Some(View::Plot(_))) || self.statistic.is_some()
     }
@@ -131,8 +121,4 @@ pub fn check_range(from: Time, to: Time) -> Result<(), String> {
         return Ok(());
     }
     Err(format!("invalid range: the start, {from} ms, is after the end, {to} ms"))
-}
-
-pub fn parse_statistic(text: &str) -> Result<Statistic, &'static str> {
-    Statistic::from_key(text).ok_or("expected mean, median, min, max, or p0.1 to p99.9")
 }

@@ -19,8 +19,6 @@ use splitbrain_scenario::validate::ValidScenario;
 use splitbrain_sim::time::Time;
 use splitbrain_steps::{Source, resolve};
 
-use crate::open::text;
-
 pub struct Run {
     pub scenario: ValidScenario,
     /// One run, or several that are compared. All are simulated to their end.
@@ -33,7 +31,8 @@ pub struct Run {
 impl Run {
     pub fn new(scenario: ValidScenario, sides: Vec<Played>) -> Result<Run, String> {
         let hash = comparison::trace_hash(&sides);
-        let payload = link::encode(&scenario, Some(hash), &catalog::protocols()).map_err(text)?;
+        let payload = link::encode(&scenario, Some(hash), &catalog::protocols())
+            .map_err(|error| error.to_string())?;
         let told = |Played { part, player }: Played| ToldRun {
             script: scenario.shared().clone(),
             scenario: Rc::new(part.scenario),

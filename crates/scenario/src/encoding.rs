@@ -130,20 +130,6 @@ pub fn has_cr_line_ends(bytes: &[u8]) -> bool {
     !lines.contains(&b'\n') && lines.contains(&b'\r')
 }
 
-/// A text without the terminal's control sequences, such as colors.
-pub fn without_colors(text: &str) -> Cow<'_, str> {
-    if !text.contains("\x1b[") {
-        return Cow::Borrowed(text);
-    }
-    let mut parts = text.split("\x1b[");
-    let mut plain = parts.next().unwrap_or_default().to_string();
-    for part in parts {
-        let rest = part.trim_start_matches(|c: char| c.is_ascii_digit() || c == ';' || c == '?');
-        plain += rest.strip_prefix(|c: char| c.is_ascii_alphabetic()).unwrap_or(rest);
-    }
-    Cow::Owned(plain)
-}
-
 /// Returns the byte range inside a Markdown code fence that encloses the whole text. A `splitbrain`
 /// fence is not unwrapped, because it is part of a figure.
 fn fenced(text: &str) -> Option<Range<usize>> {

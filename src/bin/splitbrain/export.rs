@@ -8,7 +8,7 @@ use splitbrain::presentation::player::Player;
 use splitbrain::sim::time::Time;
 use splitbrain_render::mermaid;
 use splitbrain_render::run::Run;
-use splitbrain_render::trace::Purpose;
+use splitbrain_renderer::trace::Purpose;
 
 use crate::choice::one_of;
 

@@ -20,13 +20,14 @@ use splitbrain::scenario::{file, typed};
 use splitbrain::sim::time::Time;
 use splitbrain_code::link::is_test;
 use splitbrain_experiment_runs::asks_for_experiment;
-use splitbrain_import::{InvalidText, binary_kind, decode, decode_text};
+use splitbrain_import::binary_kind;
 use splitbrain_mermaid::Parsed;
-use splitbrain_render::destination::Destination;
 use splitbrain_render::display::without_query;
-use splitbrain_render::input::{InputKind, classify_decoded};
-use splitbrain_render::open::{fixes_length, has_run_extension, open_diagram};
 use splitbrain_render::run::text_error;
+use splitbrain_renderer::destination::Destination;
+use splitbrain_renderer::input::{InputKind, classify_decoded};
+use splitbrain_renderer::open::{fixes_length, has_run_extension, open_diagram};
+use splitbrain_scenario::encoding::{InvalidText, decode, decode_text};
 use splitbrain_servers::link as servers_link;
 
 use crate::constants::Constants;

@@ -3,7 +3,7 @@
 use std::io::{BufRead, BufReader, Cursor, Read};
 use std::path::Path;
 
-use splitbrain_import::{InvalidText, decode, has_cr_line_ends, is_utf16};
+use splitbrain_scenario::encoding::{InvalidText, decode, has_cr_line_ends, is_utf16};
 use splitbrain_servers::keys::KEY_BYTES_MAX;
 
 use crate::error::{CliError, file_error, invalid};

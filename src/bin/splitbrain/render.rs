@@ -13,13 +13,11 @@ use splitbrain::sim::time::Time;
 use splitbrain_draw::figure::{THEMES, WIDTH};
 use splitbrain_mermaid::DiagramPlayer;
 use splitbrain_render::display::DisplayOptions;
-use splitbrain_render::options::{
-    HEIGHTS, LANGS, Options, View, WIDTHS, lang_tag, parse_statistic, parse_time,
-};
+use splitbrain_render::options::{HEIGHTS, LANGS, Options, View, WIDTHS, lang_tag, parse_time};
 use splitbrain_render::picture::{Picture, Subject};
-use splitbrain_render::plot;
 use splitbrain_render::run::Run;
-use splitbrain_render::trace::{Purpose, Trace};
+use splitbrain_renderer::plot::{self, Plot, VIEWS, parse_statistic};
+use splitbrain_renderer::trace::{Purpose, Trace};
 use splitbrain_timeline::axis::Axis;
 
 use crate::choice::one_of;
@@ -63,7 +61,7 @@ pub struct RenderArgs {
     scenario: String,
     /// What to draw [default: ring if the run has one, cluster with the stored bits for disks,
     /// otherwise spacetime; for an experiment, the page's first plot]
-    #[arg(long, value_parser = one_of(View::ALL, View::name))]
+    #[arg(long, value_parser = one_of(VIEWS, View::name))]
     view: Option<View>,
     /// Draw the player as an SVG that plays by itself, also in an img element
     #[arg(long)]
@@ -121,7 +119,7 @@ pub fn render(args: &RenderArgs, out: &mut impl Write) -> Result<(), CliError> {
     let options = Options {
         view,
         animate,
-        statistic,
+        statistic: statistic.map(Statistic::key),
         at,
         from,
         show: args.show.clone(),
@@ -182,23 +180,24 @@ fn targets(args: &RenderArgs) -> Result<Vec<Target>, CliError> {
 }
 
 /// Simulates or reads an input, and returns it with its warnings.
-pub fn subject(input: Input, options: &Options) -> Result<(Subject, Vec<String>), CliError> {
+pub fn subject(
+    input: Input,
+    options: &Options,
+) -> Result<(Box<dyn Subject>, Vec<String>), CliError> {
     Ok(match input {
         Input::Scenario(decoded) => {
             let Simulation { scenario, sides, warning, .. } =
                 Simulation::run(*decoded, None, Snapshots::Many)?;
-            (Subject::Run(Run::new(scenario, sides).map_err(invalid)?), Vec::from_iter(warning))
+            (Box::new(Run::new(scenario, sides).map_err(invalid)?), Vec::from_iter(warning))
         }
         Input::Trace(linked) => {
             let trace = Trace {
                 player: trace::read_for(&linked, Purpose::Drawing)?,
                 name: linked.link.source.name,
             };
-            (Subject::Trace(Box::new(trace)), Vec::new())
+            (Box::new(trace), Vec::new())
         }
-        Input::Diagram(parsed, _) => {
-            (Subject::Diagram(Box::new(DiagramPlayer::new(*parsed))), Vec::new())
-        }
+        Input::Diagram(parsed, _) => (Box::new(DiagramPlayer::new(*parsed)), Vec::new()),
         Input::Experiment(experiment) => {
             // Before the runs, which may take long.
             plot::choose(&experiment, options).map_err(invalid)?;
@@ -206,7 +205,7 @@ pub fn subject(input: Input, options: &Options) -> Result<(Subject, Vec<String>)
             let table = threads::table(work, threads::all_cores(), &Progress::start("Running"))?;
             let results = plot::Results::new(&experiment, &table);
             let warnings = results.notes.clone();
-            (Subject::Experiment(experiment, results), warnings)
+            (Box::new(Plot { experiment, results }), warnings)
         }
     })
 }

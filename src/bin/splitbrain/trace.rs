@@ -5,7 +5,7 @@ use splitbrain::scenario::imported_trace::{
     self, EncodeError, Options, Reading, Source, TraceLink,
 };
 use splitbrain::sim::time::Time;
-use splitbrain_render::trace::Purpose;
+use splitbrain_renderer::trace::Purpose;
 
 use crate::error::{CliError, invalid};
 use crate::output::note;
@@ -54,7 +54,7 @@ pub fn read_for(input: &TraceInput, purpose: Purpose) -> Result<ImportedTracePla
     for warning in report.warnings(whole) {
         note(warning.text.en);
     }
-    splitbrain_render::trace::player(linked, reading, purpose).map_err(invalid)
+    splitbrain_renderer::trace::player(linked, reading, purpose).map_err(invalid)
 }
 
 pub fn reject_until(until: Option<Time>) -> Result<(), CliError> {

@@ -9,8 +9,8 @@ use splitbrain::scenario::imported_trace::{
     Rule, Setting, Source, TRACE_BYTES_MAX, TraceLink, format_names,
 };
 use splitbrain::sim::time::Time;
-use splitbrain_import::decode;
-use splitbrain_render::input::InputKind;
+use splitbrain_renderer::input::InputKind;
+use splitbrain_scenario::encoding::decode;
 
 use crate::error::{CliError, invalid};
 use crate::input::{Input, RawInput, check_length};

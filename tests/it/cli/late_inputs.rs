@@ -4,7 +4,7 @@ use std::fs;
 
 use splitbrain::catalog::{self, PROTOCOLS};
 use splitbrain::scenario::typed::has_late_inputs;
-use splitbrain_render::open::{Opened, open_file, open_link};
+use splitbrain_renderer::open::{Opened, open_file, open_link};
 
 use crate::cli::commands::{printed, splitbrain};
 

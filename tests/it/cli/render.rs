@@ -313,7 +313,7 @@ mod thorough {
             let scenario = catalog::built_in(entry.id).expect("a story");
             let has_notes = !scenario.story.notes.is_empty();
             let sides = finished_sides(&scenario);
-            let subject = Subject::Run(Run::new(scenario, sides).expect("a run"));
+            let subject = Run::new(scenario, sides).expect("a run");
             let (width, height) = sizes[index % sizes.len()];
             let lang = LANGS[index / sizes.len() % LANGS.len()];
             let options =

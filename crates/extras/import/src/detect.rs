@@ -1,40 +1,36 @@
-//! Detects the kind of a file or a pasted text, for the command line and the page alike.
+//! Tells what a real system has recorded from the [visualizer's inputs](input), for the command
+//! line and the page alike.
 
 use std::borrow::Cow;
 
 use splitbrain_scenario::address::payload_of;
+use splitbrain_scenario::encoding::{DecodedFile, InvalidText, decode};
 use splitbrain_scenario::file::FILE_BYTES_MAX;
-use splitbrain_scenario::image_metadata::{self, Kind};
+use splitbrain_scenario::input;
 use splitbrain_scenario::link::repair::sealed_link_in;
 
-use crate::encoding::{DecodedFile, InvalidText, decode};
 use crate::history::read::is_history;
 use crate::trace::read::formats::has_trace_format;
 use crate::trace::read::{Source, is_list, is_scenario};
 
-/// The extension of scripts.
-pub const SCRIPT_EXTENSION: &str = ".sb";
 const LOG_EXTENSIONS: [&str; 3] = [".log", ".jsonl", ".out"];
 /// Substrings that logs have and prose rarely has: vector clocks, Jepsen's keywords, TLC's states,
 /// and ShiViz's regular expressions.
 const LOG_MARKERS: [&str; 6] = ["{", " :", "State 1: ", "@!@!@", "(?<", "(?P<"];
 
-/// The kind of an input, with its decoded text. The text has not been parsed and may have errors.
+/// The [visualizer's kinds](input::InputKind) of input, and those of the tools.
 ///
 /// [`detect`] returns no `Steps`, `Mermaid` or `Servers`. The renderer's `classify` adds those,
 /// because it knows the catalog and the formats of proxies.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum InputKind<'a> {
-    /// A scenario's text, without any markup around it. Its lines keep their numbers.
     Steps(String),
-    /// The same of a Mermaid diagram, which may be of a kind that can't be drawn.
     Mermaid(String),
-    /// A link to a run or a trace, perhaps among other words or taken from a saved picture.
     Link(Cow<'a, str>),
-    /// A scenario file.
     Scenario(Cow<'a, str>),
-    /// A protocol in the script language.
     Script(Cow<'a, str>),
+    Picture,
+    Invalid(InvalidText),
     /// The invocations and responses of a real system's clients.
     History(Cow<'a, str>),
     /// The log, spans or states of a real system. Only a log may have had invalid bytes, of which
@@ -42,12 +38,22 @@ pub enum InputKind<'a> {
     Trace(Source),
     /// A list of servers or the configuration of a proxy, as the log that it could be read as.
     Servers(Source),
-    /// An SVG or PNG file that holds no link.
-    Picture,
     /// A module or a recording. [`binary_kind`] tells which.
     Binary,
-    /// Anything else that is not valid text.
-    Invalid(InvalidText),
+}
+
+impl<'a> From<input::InputKind<'a>> for InputKind<'a> {
+    fn from(kind: input::InputKind<'a>) -> InputKind<'a> {
+        match kind {
+            input::InputKind::Steps(text) => InputKind::Steps(text),
+            input::InputKind::Mermaid(text) => InputKind::Mermaid(text),
+            input::InputKind::Link(text) => InputKind::Link(text),
+            input::InputKind::Scenario(text) => InputKind::Scenario(text),
+            input::InputKind::Script(text) => InputKind::Script(text),
+            input::InputKind::Picture => InputKind::Picture,
+            input::InputKind::Invalid(invalid) => InputKind::Invalid(invalid),
+        }
+    }
 }
 
 /// A binary file that belongs to a test of a real program.
@@ -78,14 +84,9 @@ pub fn detect_decoded<'a>(name: &str, file: &DecodedFile<'a>) -> InputKind<'a> {
     if binary_kind(file.bytes).is_some() {
         return InputKind::Binary;
     }
-    if image_metadata::kind(file.bytes) == Kind::Png {
-        return link_in_picture(file.bytes).unwrap_or(InputKind::Picture);
-    }
-
-    let detected = detect_text(name, file);
-    match file.invalid {
-        Some(invalid) if !is_log(name, file, &detected) => InputKind::Invalid(invalid),
-        _ => detected,
+    match history_or_trace(name, file) {
+        Some(kind) if file.invalid.is_none() || is_log(name, file, &kind) => kind,
+        _ => input::detect(name, file).into(),
     }
 }
 
@@ -97,67 +98,34 @@ fn is_log(name: &str, file: &DecodedFile, detected: &InputKind) -> bool {
     is_named || !name.ends_with(".json") && is_text()
 }
 
-fn link_in_picture(bytes: &[u8]) -> Option<InputKind<'static>> {
-    let payload = image_metadata::payload(bytes).filter(|payload| !payload.is_empty())?;
-    Some(InputKind::Link(payload.into()))
-}
-
-fn detect_text<'a>(name: &str, file: &DecodedFile<'a>) -> InputKind<'a> {
-    let text = file.content();
-    if is_script(name, &text) {
-        return InputKind::Script(text);
+/// `None` for an input of the visualizer.
+fn history_or_trace<'a>(name: &str, file: &DecodedFile<'a>) -> Option<InputKind<'a>> {
+    if input::script_or_picture(name, file).is_some() {
+        return None;
     }
-    if let Some(link) = link_in_picture(file.bytes) {
-        return link;
-    }
+    let text = input::uncommented_content(file);
+    let (content, is_object) = (text.trim(), input::is_object(&text));
 
-    let text = scenario_below_comments(&text).map_or(text, Cow::Owned);
-    let content = text.trim();
-    // Hugo's shortcodes begin with two braces.
-    let is_object = content.starts_with('{') && !content.starts_with("{{");
     // A scenario's notes and a recorded file may mention links without being one.
     let may_be_link = !is_object && (name.is_empty() || !is_recording(content));
     if may_be_link && sealed_link_in(content).is_some() {
-        return InputKind::Link(text);
-    }
-    if image_metadata::kind(file.bytes) == Kind::Svg && content.contains("<svg") {
-        return InputKind::Picture;
+        return None;
     }
     if is_history(content) {
-        return InputKind::History(text);
+        return Some(InputKind::History(text));
     }
     if is_object && is_scenario(content) {
-        return InputKind::Scenario(text);
+        return None;
     }
+
     // Any other single line is taken for a link.
     if name.ends_with(".log") && !is_object && content.contains(' ') && !content.contains('\n') {
-        return InputKind::Trace(Source::of_text(name, &file.log_content()));
+        return Some(InputKind::Trace(Source::of_text(name, &file.log_content())));
     }
     if !is_object && !matches!(content, "null" | "[]") && has_typed_link(name, content) {
-        return InputKind::Link(text);
+        return None;
     }
-    Source::of_decoded(name, file).map_or(InputKind::Link(text), InputKind::Trace)
-}
-
-/// If the text is a scenario below comment lines, returns it with those lines blanked, so that line
-/// numbers stay the same.
-fn scenario_below_comments(text: &str) -> Option<String> {
-    let is_comment = |line: &&str| {
-        let line = line.trim_start();
-        line.is_empty() || line.starts_with("//") || line.starts_with('#')
-    };
-    let comments = text.split_inclusive('\n').take_while(is_comment);
-    let (above, rest) = text.split_at(comments.clone().map(str::len).sum());
-    let is_below = !above.trim().is_empty() && is_scenario(rest) && rest.contains("\"scenario\"");
-    is_below.then(|| "\n".repeat(comments.count()) + rest)
-}
-
-/// Whether the input is a script. A log can have a line such as `node A {`, too, so a file without
-/// the script extension must also begin with a declaration.
-fn is_script(name: &str, text: &str) -> bool {
-    name.ends_with(SCRIPT_EXTENSION)
-        || ((name.is_empty() || splitbrain_script::begins_with_declaration(text))
-            && splitbrain_script::is_script(text))
+    Source::of_decoded(name, file).map(InputKind::Trace)
 }
 
 /// Whether a program wrote the text: a history, a JSON list, or a log with vector clocks.

@@ -5,8 +5,8 @@
 //! a trace. [`history::read::read_files`] reads a history, and
 //! [`history::view::judging::Judging`] checks the history's consistency.
 
+mod colors;
 mod detect;
-mod encoding;
 pub mod history;
 pub mod interface;
 mod quoted;
@@ -14,9 +14,4 @@ mod scanner;
 mod stamp;
 pub mod trace;
 
-pub use crate::detect::{
-    BinaryKind, InputKind, SCRIPT_EXTENSION, binary_kind, detect, detect_decoded,
-};
-pub use crate::encoding::{
-    DecodedFile, InvalidText, decode, decode_text, has_cr_line_ends, is_utf16,
-};
+pub use crate::detect::{BinaryKind, InputKind, binary_kind, detect, detect_decoded};

@@ -10,19 +10,20 @@ use splitbrain_experiment::valid::ValidExperiment;
 use splitbrain_experiment_runs::{
     Repetition, asks_for_experiment, read_experiment, repeat, resolve_roles,
 };
-use splitbrain_import::SCRIPT_EXTENSION;
 use splitbrain_import::trace::read::{self as trace, TraceLink};
 use splitbrain_mermaid::Parsed;
 use splitbrain_mermaid::detect::EXTENSIONS as MERMAID_EXTENSIONS;
+use splitbrain_render::destination::{MODEL_CHECK, example_name, gallery_section};
 use splitbrain_scenario::address::payload_of;
 use splitbrain_scenario::file::from_json;
+use splitbrain_scenario::input::SCRIPT_EXTENSION;
 use splitbrain_scenario::link::{self, Decoded};
 use splitbrain_scenario::text::EXTENSION;
 use splitbrain_scenario::typed;
 use splitbrain_scenario::validate::ValidScenario;
 use splitbrain_steps::{Example, Source};
 
-use crate::destination::{Destination, MODEL_CHECK, example_name, gallery_section};
+use crate::destination::Destination;
 use crate::input::{InputKind, classify};
 
 pub enum Opened {
@@ -194,6 +195,6 @@ fn run(scenario: ValidScenario) -> Opened {
     Opened::Run(Box::new(Decoded { scenario, provenance: None }))
 }
 
-pub(crate) fn text(error: impl Display) -> String {
+fn text(error: impl Display) -> String {
     error.to_string()
 }

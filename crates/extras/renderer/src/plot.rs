@@ -1,7 +1,8 @@
 //! The plot of an experiment.
 
-use splitbrain_base::lang::LocalizedText;
+use splitbrain_base::lang::{Lang, LocalizedText};
 use splitbrain_base::text;
+use splitbrain_draw::figure::FigureKind;
 use splitbrain_experiment::findings::{companions, notes};
 use splitbrain_experiment::plot::{PlotData, PlotKind};
 use splitbrain_experiment::statistics::Statistic;
@@ -10,21 +11,51 @@ use splitbrain_experiment::table::Table;
 use splitbrain_experiment::valid::ValidExperiment;
 use splitbrain_plots::PlotFigure;
 use splitbrain_presentation::measures::{Measure, Unit};
+use splitbrain_render::options::{Options, View};
+use splitbrain_render::picture::{Picture, Subject};
 use splitbrain_scenario::link::comments::without_comments;
 use splitbrain_sim::time::Time;
 
-use crate::options::{Options, View};
+/// The views of a run, and then those of an experiment.
+pub const VIEWS: [View; 7] = [
+    View::Player,
+    View::Run(FigureKind::Cluster),
+    View::Run(FigureKind::Spacetime),
+    View::Run(FigureKind::Ring),
+    View::Plot(PlotKind::Cdf.key()),
+    View::Plot(PlotKind::Line.key()),
+    View::Plot(PlotKind::HeatMap.key()),
+];
 
 /// The heights that `www/embed.js` reserves for an experiment, and for its plot alone.
 const PLAYER_HEIGHT: f64 = 590.0;
 const PLOT_HEIGHT: f64 = 470.0;
+
+/// An experiment that has been run.
+pub struct Plot {
+    pub experiment: ValidExperiment,
+    pub results: Results,
+}
+
+impl Subject for Plot {
+    fn title(&self, lang: Lang) -> &str {
+        self.experiment.scenario.story.title.get(lang)
+    }
+
+    fn draw(&self, options: &Options) -> Result<Picture, String> {
+        options.check()?;
+        let svg = svg(&self.experiment, &self.results, options)?;
+        let description = self.results.headline.get(options.lang).to_string();
+        Ok(Picture { svg, description, warning: None })
+    }
+}
 
 /// What is drawn and said of an experiment's runs.
 #[derive(Clone)]
 pub struct Results {
     data: PlotData,
     /// The first sentence of the summary.
-    pub(crate) headline: LocalizedText,
+    headline: LocalizedText,
     /// What the plot does not show.
     pub notes: Vec<String>,
 }
@@ -47,18 +78,26 @@ pub fn choose(
 ) -> Result<(PlotKind, Statistic), String> {
     let has_run_options =
         options.at.is_some() || options.from > Time::ZERO || !options.show.is_empty();
+    if has_run_options {
+        return Err("--at, --from and --show apply to one run, not to an experiment".into());
+    }
+    if options.animate {
+        return Err("an experiment has nothing to animate".into());
+    }
+
+    let asked = options.statistic.as_deref().map(parse_statistic).transpose()?;
     let kind = match options.view {
-        _ if has_run_options => {
-            return Err("--at, --from and --show apply to one run, not to an experiment".into());
-        }
-        _ if options.animate => return Err("an experiment has nothing to animate".into()),
-        Some(View::Run(_)) => {
-            return Err("the views of an experiment are cdf, line and heatmap".into());
-        }
-        Some(View::Plot(kind)) => kind,
-        Some(View::Player) | None => default_kind(experiment, options.statistic),
+        Some(View::Player) | None => default_kind(experiment, asked),
+        Some(view) => PlotKind::ALL
+            .into_iter()
+            .find(|kind| view == View::Plot(kind.key()))
+            .ok_or("the views of an experiment are cdf, line and heatmap")?,
     };
-    Ok((kind, statistic(experiment, kind, options.statistic)?))
+    Ok((kind, statistic(experiment, kind, asked)?))
+}
+
+pub fn parse_statistic(text: &str) -> Result<Statistic, &'static str> {
+    Statistic::from_key(text).ok_or("expected mean, median, min, max, or p0.1 to p99.9")
 }
 
 /// The page's first plot. A CDF shows all quantiles, so asking for a statistic skips it.
@@ -97,7 +136,7 @@ pub fn measures(experiment: &ValidExperiment) -> Vec<Measure> {
     measures
 }
 
-pub(crate) fn draw(
+fn svg(
     experiment: &ValidExperiment,
     results: &Results,
     options: &Options,

@@ -20,7 +20,7 @@ use splitbrain::lang::Lang;
 use splitbrain::presentation::measures::Measure;
 use splitbrain::scenario::text::Expectation;
 use splitbrain::scenario::validate::ValidScenario;
-use splitbrain_render::open::has_run_extension;
+use splitbrain_renderer::open::has_run_extension;
 
 use super::claim::Claim;
 use super::expectation::{self, Evidence};

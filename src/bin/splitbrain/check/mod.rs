@@ -19,9 +19,9 @@ use splitbrain::check::model_check::details::Caution;
 use splitbrain::explorer::Budget;
 use splitbrain::scenario::address::payload_of;
 use splitbrain::scenario::link;
-use splitbrain_import::SCRIPT_EXTENSION;
-use splitbrain_render::input::{InputKind, classify};
-use splitbrain_render::open::{Opened, open_file};
+use splitbrain_renderer::input::{InputKind, classify};
+use splitbrain_renderer::open::{Opened, open_file};
+use splitbrain_scenario::input::SCRIPT_EXTENSION;
 
 use self::expectation::Evidence;
 use self::report::{Suite, SuiteJson, annotation, junit, warning_line};

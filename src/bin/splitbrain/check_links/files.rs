@@ -4,7 +4,7 @@ use std::collections::BTreeSet;
 use std::fs;
 use std::path::{Path, PathBuf};
 
-use splitbrain_import::{InvalidText, decode};
+use splitbrain_scenario::encoding::{InvalidText, decode};
 
 use crate::check_links::finder::{Finder, Found, Text};
 use crate::check_links::{html, markdown, rst};

@@ -20,9 +20,9 @@ use splitbrain::presentation::comparison::Played;
 use splitbrain::scenario::scenario::Scenario;
 use splitbrain::scenario::text::{Diagnostic, header};
 use splitbrain_mermaid::detect::is_mermaid;
-use splitbrain_render::input::{InputKind, classify};
-use splitbrain_render::open::{Opened, named_file, open_file, open_link};
 use splitbrain_render::run::{mismatch, text_error};
+use splitbrain_renderer::input::{InputKind, classify};
+use splitbrain_renderer::open::{Opened, named_file, open_file, open_link};
 use splitbrain_steps::Resolved;
 
 use crate::check_links::files::Findings;

@@ -15,8 +15,9 @@ use splitbrain::scenario::imported_trace::{TRACE_BYTES_MAX, is_linked};
 use splitbrain::scenario::text::{link_with_text, text_of_link};
 use splitbrain_code::link::is_test;
 use splitbrain_import::{BinaryKind, binary_kind};
-use splitbrain_render::destination::{GALLERY, HISTORY, WRITE};
-use splitbrain_render::input::InputKind;
+use splitbrain_render::destination::{GALLERY, WRITE};
+use splitbrain_renderer::destination::HISTORY;
+use splitbrain_renderer::input::InputKind;
 use splitbrain_runner::Recording;
 use splitbrain_servers::link as servers_link;
 

@@ -13,8 +13,8 @@ use splitbrain::scenario::imported_trace::TRACE_BYTES_MAX;
 use splitbrain::scenario::link::decode;
 use splitbrain::scenario::text::{LINK_KEY, text_of_link};
 use splitbrain::scenario::typed;
-use splitbrain_render::input::InputKind;
-use splitbrain_render::open::has_run_extension;
+use splitbrain_renderer::input::InputKind;
+use splitbrain_renderer::open::has_run_extension;
 use splitbrain_steps::Source;
 
 use crate::constants::Constants;

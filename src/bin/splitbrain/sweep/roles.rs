@@ -8,7 +8,7 @@ use splitbrain::experiment_runs::resolve_roles;
 use splitbrain::scenario::imported_trace::is_linked;
 use splitbrain::scenario::link::Decoded;
 use splitbrain_code::link::is_test;
-use splitbrain_render::input::InputKind;
+use splitbrain_renderer::input::InputKind;
 
 use crate::error::{CliError, invalid};
 

@@ -1,6 +1,7 @@
 //! Telling the kind of an input, whether it is a file or was pasted.
 
-use splitbrain_import::{BinaryKind, InputKind, InvalidText, binary_kind, decode_text, detect};
+use splitbrain_import::{BinaryKind, InputKind, binary_kind, detect};
+use splitbrain_scenario::encoding::{InvalidText, decode_text};
 
 const SEALED: &str = "https://x.org/#paxos.duel?c=N.05Q1I4I&e=1.2d66757b";
 const SCRIPT: &str = "// A lock.\nconst n = 2\nnode A { }\n";

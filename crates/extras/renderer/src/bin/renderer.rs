@@ -18,18 +18,18 @@ use splitbrain_draw::figure::THEMES;
 use splitbrain_experiment::sweep::Sweep;
 use splitbrain_experiment::valid::ValidExperiment;
 use splitbrain_experiment_runs::measure_batch;
-use splitbrain_import::decode as decode_file;
 use splitbrain_mermaid::DiagramPlayer;
 use splitbrain_presentation::events::diagram::hideable::Hideable;
 use splitbrain_presentation::written::WrittenRun;
 use splitbrain_render::display::{DisplayOptions, without_query};
-use splitbrain_render::input::{InputKind, classify};
-use splitbrain_render::open::{Opened, open_file, open_link, open_steps};
 use splitbrain_render::options::{self, HEIGHTS, LANGS, Options, View, WIDTHS, lang_tag};
 use splitbrain_render::picture::Subject;
-use splitbrain_render::plot::{self, Results};
 use splitbrain_render::run::{Run, mismatch, text_error};
-use splitbrain_render::trace::{self, Trace};
+use splitbrain_renderer::input::{InputKind, classify};
+use splitbrain_renderer::open::{Opened, open_file, open_link, open_steps};
+use splitbrain_renderer::plot::{self, Plot, Results, VIEWS};
+use splitbrain_renderer::trace::{self, Trace};
+use splitbrain_scenario::encoding::decode as decode_file;
 use splitbrain_scenario::scenario::Story;
 use splitbrain_scenario::text::link_with_text;
 use splitbrain_steps::Source;
@@ -195,7 +195,7 @@ fn answer(Request { input, name, script, pictures }: Request) -> Result<Response
 }
 
 /// Simulates or reads what was opened.
-fn subject(opened: Opened, response: &mut Response) -> Result<Option<Subject>, String> {
+fn subject(opened: Opened, response: &mut Response) -> Result<Option<Box<dyn Subject>>, String> {
     let warnings = &mut response.warnings;
     Ok(Some(match opened {
         Opened::Page => return Ok(None),
@@ -208,27 +208,27 @@ fn subject(opened: Opened, response: &mut Response) -> Result<Option<Subject>, S
             warnings.extend(decoded.provenance.and_then(|made| mismatch(made, &scenario, &sides)));
             let run = Run::new(scenario, sides)?;
             response.link.clone_from(&run.payload);
-            Subject::Run(run)
+            Box::new(run)
         }
         Opened::Trace(link, options) => {
             let reading = link.source.read_with(&options).map_err(|error| error.to_string())?;
             let assumed = reading.report.warnings(&reading.trace);
             warnings.extend(assumed.into_iter().map(|warning| warning.text.en));
-            Subject::Trace(Box::new(Trace {
+            Box::new(Trace {
                 player: trace::player(&link, reading, trace::Purpose::Drawing)?,
                 name: link.source.name,
-            }))
+            })
         }
         Opened::Diagram(parsed) => {
             let player = DiagramPlayer::new(*parsed);
             response.link = player.payload();
-            Subject::Diagram(Box::new(player))
+            Box::new(player)
         }
         Opened::Experiment(experiment) => {
             let known = MEASURED.with_borrow(|known| known.get(experiment.link()).cloned());
             let results = known.map_or_else(|| measure(&experiment), Ok)?;
             response.notes = results.notes.clone();
-            Subject::Experiment(experiment, results)
+            Box::new(Plot { experiment, results })
         }
     }))
 }
@@ -260,10 +260,10 @@ fn read_options(given: &Map<String, Value>, display: &DisplayOptions) -> Result<
 
 fn set(options: &mut Options, name: &str, text: &str) -> Result<(), String> {
     match name {
-        "view" => options.view = Some(one_of(&View::ALL, View::name, text)?),
+        "view" => options.view = Some(one_of(&VIEWS, View::name, text)?),
         "animate" => options.animate = text.parse().map_err(|_| "expected true or false")?,
         "paper" => options.is_for_paper = text == "true",
-        "statistic" => options.statistic = Some(options::parse_statistic(text)?),
+        "statistic" => options.statistic = Some(plot::parse_statistic(text)?.key()),
         "at" => options.at = Some(options::parse_time(text)?),
         "from" => options.from = options::parse_time(text)?,
         "axis" => options.display.axis = Some(one_of(&Axis::ALL, Axis::key, text)?),

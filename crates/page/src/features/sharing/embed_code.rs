@@ -236,7 +236,7 @@ fn escaped(text: &str) -> String {
 
 #[cfg(test)]
 mod tests {
-    use splitbrain_render::input::{InputKind, classify};
+    use splitbrain_renderer::input::{InputKind, classify};
     use splitbrain_sim::time::Time;
 
     use super::*;

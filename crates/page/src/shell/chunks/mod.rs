@@ -23,10 +23,10 @@ use splitbrain_catalog::own_scripts::MISTAKES;
 use splitbrain_check::search_job::{SearchReport, SearchRequest};
 use splitbrain_draw::figure::Drawings;
 use splitbrain_draw::spacetime::WindowRequest;
-use splitbrain_import::DecodedFile;
 use splitbrain_presentation::dyn_protocol::DynProtocol;
 use splitbrain_presentation::playback::deferred::{Analysis, Deferred, Examination, Inspection};
 use splitbrain_presentation::player::LocalizedText;
+use splitbrain_scenario::encoding::DecodedFile;
 use splitbrain_search::glossary::{anchor_of, definition, mentions};
 
 use crate::features::comparison::{self, side_rows};
@@ -324,7 +324,7 @@ chunk! {
     };
 
     /// The decoder of files that are not UTF-8. Its library brings the tables of all encodings.
-    pub static DECODER: Decode = "decoder" of splitbrain_import::decode;
+    pub static DECODER: Decode = "decoder" of splitbrain_scenario::encoding::decode;
 
     /// The editor of text scenarios.
     pub static TEXT: Text = "text" of Text {

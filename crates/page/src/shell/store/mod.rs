@@ -13,7 +13,7 @@ use std::rc::{Rc, Weak};
 
 use splitbrain_base::chunk::File;
 use splitbrain_draw::surface::SurfaceHandle;
-use splitbrain_render::destination::HISTORY;
+use splitbrain_renderer::destination::HISTORY;
 use splitbrain_sim::time::Time;
 use yew::{Callback, Html};
 

@@ -4,7 +4,7 @@ use splitbrain_catalog as catalog;
 use splitbrain_narration::ending::Ending;
 use splitbrain_narration::story::explanation::EXPLAIN;
 use splitbrain_presentation::verdict::settling::EndState;
-use splitbrain_render::open::{Opened, open_link};
+use splitbrain_renderer::open::{Opened, open_link};
 use splitbrain_sim::fault::{Fault, TimedFault};
 use splitbrain_sim::protocol::NodeId;
 use splitbrain_sim::time::Time;

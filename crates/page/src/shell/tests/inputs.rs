@@ -2,7 +2,7 @@
 
 use std::fs;
 
-use splitbrain_render::input::{InputKind, classify};
+use splitbrain_renderer::input::{InputKind, classify};
 use splitbrain_testkit::repo_path;
 
 use super::{opened, update};

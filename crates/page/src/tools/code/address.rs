@@ -1,7 +1,7 @@
 //! Recognises native executables, which the page cannot test.
 
 pub use splitbrain_code::link::is_test;
-pub use splitbrain_render::destination::{CODE as ADDRESS, CODE_EXAMPLE as EXAMPLE};
+pub use splitbrain_renderer::destination::{CODE as ADDRESS, CODE_EXAMPLE as EXAMPLE};
 
 /// Whether a file is a program for an operating system: ELF, Mach-O, PE, or a script.
 pub fn is_executable(bytes: &[u8]) -> bool {

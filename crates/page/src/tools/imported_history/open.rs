@@ -3,8 +3,8 @@
 use std::cell::RefCell;
 use std::rc::Rc;
 
-use splitbrain_import::DecodedFile;
-use splitbrain_render::input::InputKind;
+use splitbrain_renderer::input::InputKind;
+use splitbrain_scenario::encoding::DecodedFile;
 
 use crate::state::imported_file::ImportedFile;
 use crate::state::imported_history::HistoryMsg;
@@ -13,7 +13,7 @@ use crate::state::msg::Cmd;
 use crate::tools::imported_history::opened::Opened;
 
 /// The page's own address.
-pub const ADDRESS: &str = splitbrain_render::destination::HISTORY;
+pub const ADDRESS: &str = splitbrain_renderer::destination::HISTORY;
 
 /// A file, with its name.
 pub type File<'a> = (&'a str, DecodedFile<'a>);

@@ -5,7 +5,6 @@ use std::ops::{Deref, Range};
 use std::rc::Rc;
 
 use splitbrain_base::lang::LocalizedText;
-use splitbrain_import::DecodedFile;
 use splitbrain_import::history::read::{FileReader, Files, HISTORY_BYTES_MAX, Options, Outcomes};
 use splitbrain_import::history::view::judging::Judging;
 use splitbrain_import::history::view::levels::LevelStatus;
@@ -14,6 +13,7 @@ use splitbrain_import::history::view::proof::Proof;
 use splitbrain_import::history::view::search::find;
 use splitbrain_import::history::view::{Choices, ImportedHistory};
 use splitbrain_import::interface::Interface;
+use splitbrain_scenario::encoding::DecodedFile;
 
 use crate::features::notices::problems::sentence;
 use crate::state::imported_file::ImportedFile;

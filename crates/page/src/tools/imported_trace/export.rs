@@ -4,7 +4,7 @@ use splitbrain_base::lang::LocalizedText;
 use splitbrain_import::trace::read::TraceLink;
 use splitbrain_presentation::export::Format;
 use splitbrain_presentation::player::Player;
-use splitbrain_render::trace::{self, Purpose};
+use splitbrain_renderer::trace::{self, Purpose};
 
 use crate::features::notices::problems::sentence;
 use crate::features::sharing::exports::check_length;

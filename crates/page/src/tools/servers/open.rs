@@ -5,10 +5,10 @@
 use splitbrain_base::lang::LocalizedText;
 use splitbrain_base::localized;
 use splitbrain_catalog as catalog;
-use splitbrain_import::DecodedFile;
-use splitbrain_render::destination::Destination;
-use splitbrain_render::input::{InputKind, is_surely_trace};
+use splitbrain_renderer::destination::Destination;
+use splitbrain_renderer::input::{InputKind, is_surely_trace};
 use splitbrain_scenario::address::payload_of;
+use splitbrain_scenario::encoding::DecodedFile;
 use splitbrain_scenario::link::repair::sealed_link_in;
 use splitbrain_servers::detect::is_servers;
 use splitbrain_servers::form::{Form, check_length, is_example};

@@ -7,7 +7,8 @@
 
 use std::sync::Arc;
 
-use crate::encoding::decode_text;
+use splitbrain_scenario::encoding::decode_text;
+
 use crate::history::read::entries::Entries;
 use crate::history::read::events::{Event, Kind, Pairing, PairingState};
 use crate::history::read::files::Part;

@@ -4,7 +4,7 @@
 use splitbrain_base::lang::LocalizedText;
 use splitbrain_presentation::localized;
 
-use crate::encoding::without_colors;
+use crate::colors::without_colors;
 use crate::history::read::entries::Entries;
 use crate::history::read::error::HistoryError;
 use crate::history::read::events::{Event, Kind, NEMESIS};

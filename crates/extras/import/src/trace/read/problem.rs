@@ -4,8 +4,8 @@ use std::fmt;
 
 use splitbrain_base::lang::{LocalizedText, StaticText};
 use splitbrain_base::localized;
+use splitbrain_scenario::encoding::InvalidText;
 
-use crate::encoding::InvalidText;
 use crate::trace::read::options::Setting;
 use crate::trace::read::pattern::{PatternError, PatternProblem, TooSlow};
 use crate::trace::read::text_json::{JsonFault, Wanted};

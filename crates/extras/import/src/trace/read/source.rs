@@ -3,11 +3,11 @@
 use std::borrow::Cow;
 use std::rc::Rc;
 
+use splitbrain_scenario::encoding::{DecodedFile, decode};
 use splitbrain_scenario::file;
 use splitbrain_scenario::link::repair::sealed_link_in;
 
 use crate::detect::{InputKind, detect_decoded};
-use crate::encoding::{DecodedFile, decode};
 use crate::trace::read::formats::{self, Input, PATTERN, Rule};
 use crate::trace::read::limits::{EACH, TRACE_BYTES_MAX};
 use crate::trace::read::log::header;

@@ -3,7 +3,7 @@
 
 use std::ops::Range;
 
-pub use crate::encoding::without_colors;
+pub use crate::colors::without_colors;
 use crate::stamp::{self, Stamp};
 use crate::trace::read::text_json::{self, TextJson};
 
