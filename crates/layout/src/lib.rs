@@ -25,8 +25,6 @@ pub mod message_hue;
 pub mod ring;
 pub mod side_row;
 
-use crate::font::Font;
-
 /// A position or a vector in pixels. `x` grows to the right, and `y` grows downwards.
 #[derive(Clone, Copy, Debug, Default, PartialEq)]
 pub struct Point {
@@ -147,18 +145,6 @@ impl Rect {
     pub fn centre(&self) -> Point {
         Point::new((self.left + self.right) / 2.0, (self.top + self.bottom) / 2.0)
     }
-}
-
-/// Truncates a text with an ellipsis so that its [`text_width`] at the font size `px` fits into
-/// `room` pixels.
-pub fn shorten(text: &str, px: f64, room: f64) -> String {
-    Font::system(px).shorten(text, room)
-}
-
-/// Estimates the width of a text without a font. The estimate is generous, so that labels don't
-/// overlap.
-pub fn text_width(text: &str, font_px: f64) -> f64 {
-    Font::system(font_px).width(text)
 }
 
 #[cfg(test)]

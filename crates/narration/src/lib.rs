@@ -14,7 +14,6 @@ pub mod blame;
 pub mod causes;
 pub mod consequence;
 pub mod counts;
-pub mod cued;
 pub mod ending;
 mod ending_text;
 pub mod generated;
@@ -78,26 +77,10 @@ pub struct Compared<'a> {
 }
 
 /// Narrates a run that is simulated to its end: with the author's notes as long as they apply, and
-/// then with its highlights. `subject` is the property that the story is about. No fault is named
-/// as the cause of a violation, because that takes runs without it.
+/// then with its highlights. `subject` is the property that the story is about, and
+/// `needs_broken_rule` the index of the first note that is true only while a rule is broken. A
+/// violation is told without its [causes](blame::add_causes).
 pub fn tell_run(
-    player: &dyn Player,
-    highlights: &Highlights,
-    story: &Story,
-    subject: Option<Property>,
-    compared: Compared,
-) -> Narration {
-    let broken = story.notes.iter().position(|note| note.needs_broken_rule);
-    let mut narration = tell_run_with(player, highlights, story, subject, compared, broken);
-    if let Some(violation) = &mut narration.violation {
-        blame::add_causes(violation, player, compared, &[]);
-    }
-    narration
-}
-
-/// [`tell_run`] with the index of the first note that is true only while a rule is broken. A
-/// violation is told without its causes.
-pub(crate) fn tell_run_with(
     player: &dyn Player,
     highlights: &Highlights,
     story: &Story,

@@ -3,6 +3,7 @@
 
 use splitbrain_base::lang::Lang;
 use splitbrain_catalog as catalog;
+use splitbrain_narration::blame::add_causes;
 use splitbrain_narration::causes::with_causes;
 use splitbrain_narration::highlights::Highlights;
 use splitbrain_narration::node_action::KeptRule;
@@ -50,7 +51,11 @@ pub fn explained(
     let mended = keeping(scenario, &keys);
     let compared = Compared { mended: Some(&*mended), kept: &kept, ..Compared::default() };
     let highlights = Highlights::of(player);
-    tell_run(player, &highlights, &scenario.story, entry.lesson.property, compared).violation
+    let told =
+        tell_run(player, &highlights, &scenario.story, entry.lesson.property, compared, None);
+    let mut violation = told.violation?;
+    add_causes(&mut violation, player, compared, &[]);
+    Some(violation)
 }
 
 /// What is wrong with the explanation of what an entry's run breaks.

@@ -166,8 +166,8 @@ mod tests {
 
     #[test]
     fn the_released_estimate_keeps_its_results() {
-        assert_eq!(crate::text_width("iW→Az环", 1.0), 0.42 + 0.96 + 0.96 + 0.70 + 0.62 + 1.02);
-        assert_eq!(crate::shorten("Prepare", 10.0, 30.0), "Prep…");
+        assert_eq!(Font::system(1.0).width("iW→Az环"), 0.42 + 0.96 + 0.96 + 0.70 + 0.62 + 1.02);
+        assert_eq!(Font::system(10.0).shorten("Prepare", 30.0), "Prep…");
     }
 
     #[test]

@@ -10,8 +10,8 @@ use splitbrain_presentation::notes::Note;
 use splitbrain_presentation::player::{FaultOutcome, ParamText, Player};
 use splitbrain_presentation::verdict::settling::Settling;
 
+use crate::add_note;
 use crate::answer::{Answer, KeyStep, Tested};
-use crate::cued::add_note;
 use crate::highlights::Highlights;
 use crate::highlights::counts::scan_counts;
 use crate::last_note::EndingContext;

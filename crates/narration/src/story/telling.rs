@@ -17,7 +17,6 @@ use splitbrain_sim::protocol::{Property, PropertyKind};
 use splitbrain_sim::time::Time;
 
 use crate::answer::Answer;
-use crate::cued::tell_run;
 use crate::ending::{Ending, time_of_last_news};
 use crate::highlights::Highlights;
 use crate::last_note::{EndingContext, last_note};
@@ -26,7 +25,7 @@ use crate::story::cues::first_needing_broken_rule;
 use crate::story::explanation::{Explain, Explanation};
 use crate::story::reruns::pause;
 use crate::story::subject::{Subject, is_added_to_gallery_story};
-use crate::{Compared, Narration, ViolationStory, first_difference};
+use crate::{Compared, Narration, ViolationStory, first_difference, tell_run};
 
 /// Of a longer run only the ending is told, unless it has grown to that length.
 const TOLD_EVENTS_MAX: u32 = 100_000;

@@ -10,6 +10,7 @@ use splitbrain_check::search_violation;
 use splitbrain_check::violation_search::SearchScope;
 use splitbrain_explorer::settings::{SearchStatus, Settings};
 use splitbrain_explorer::shrink;
+use splitbrain_narration::blame::add_causes;
 use splitbrain_narration::highlights::Highlights;
 use splitbrain_narration::{Compared, tell_run};
 use splitbrain_presentation::player::{Moment, Player};
@@ -158,13 +159,11 @@ mod thorough {
                 player.picture(Moment { applied: event, time });
                 check(&*player, "a picture");
             }
-            tell_run(
-                &*player,
-                &Highlights::of(&*player),
-                &scenario.story,
-                None,
-                Compared::default(),
-            );
+            let (highlights, compared) = (Highlights::of(&*player), Compared::default());
+            let told = tell_run(&*player, &highlights, &scenario.story, None, compared, None);
+            if let Some(mut violation) = told.violation {
+                add_causes(&mut violation, &*player, compared, &[]);
+            }
             check(&*player, "telling the run");
             let stops = player.violations(Lang::En).into_iter().filter(|violation| {
                 player.cluster().properties[violation.property].property.name == "The script runs"

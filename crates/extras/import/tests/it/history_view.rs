@@ -10,8 +10,8 @@ use splitbrain_import::history::read::{Form, Reading, is_history, read};
 use splitbrain_import::history::view::lines::{lines_around, lines_of_file};
 use splitbrain_import::history::view::request;
 use splitbrain_import::history::view::{Choices, ImportedHistory, Status};
+use splitbrain_layout::font::Font;
 use splitbrain_layout::lane_bars::BarEnd;
-use splitbrain_layout::text_width;
 use splitbrain_testkit::repo_path;
 
 /// The first example of the page: a copy that lags while the network is cut.
@@ -143,7 +143,7 @@ fn fault_labels_do_not_overlap_and_an_arrow_has_the_number_of_its_sentence() {
     let judged = judged(&fs::read_to_string(path).expect("the file"));
     let axis = TimeAxis { span: judged.span(), left: 0.0, right: 800.0, has_times: true };
     let [first, second] = &marks(judged.faults(), &axis)[..] else { panic!("two faults") };
-    assert!(first.from + text_width(&first.label, 12.0) < second.from, "{first:?}");
+    assert!(first.from + Font::system(12.0).width(&first.label) < second.from, "{first:?}");
     assert!(first.label.starts_with("sta") && first.label.ends_with('…'), "{first:?}");
     assert_eq!(second.label, "kill [\"b\" \"c\"]");
 
