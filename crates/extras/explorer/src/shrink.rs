@@ -14,12 +14,12 @@ use crate::replay;
 /// The number of faults above which whole ranges are removed before single faults, because each
 /// attempt simulates a run.
 const MANY_FAULTS: usize = 200;
-/// The time that a script goes on after the violation.
+/// The time that a schedule goes on after the violation.
 const AFTERMATH_US: u64 = 20_000;
 
-/// Finds a small timed script that violates the property in the same way as these steps, which
+/// Finds a small schedule that violates the property in the same way as these steps, which
 /// begin with the model's prefix. See [`replay::violation`].
-pub fn shortest_script<P: Protocol>(
+pub fn shortest_schedule<P: Protocol>(
     model: &ProtocolModel<P>,
     steps: &[Action<P>],
     property: &str,
@@ -27,16 +27,16 @@ pub fn shortest_script<P: Protocol>(
     replay::violation_from_start(model, steps, property)
 }
 
-/// A test that returns the time at which a script shows the behaviour of interest, if it does.
+/// A test that returns the time at which a schedule shows the behaviour of interest, if it does.
 pub type Shows<'a, P> = &'a dyn Fn(&SimulationConfig<P>) -> Option<Time>;
 
-/// Removes every fault and request that the script does not need to pass the test `shows`, and
+/// Removes every fault and request that the schedule does not need to pass the test `shows`, and
 /// rounds its times where possible.
 pub fn smallest<P: Protocol>(setup: SimulationConfig<P>, shows: Shows<P>) -> SimulationConfig<P> {
     round_times(shrink(setup, shows), shows)
 }
 
-/// Simulates the script and returns the time at which it first violates the property.
+/// Simulates the schedule and returns the time at which it first violates the property.
 pub fn first_violation<P: Protocol>(setup: &SimulationConfig<P>, property: &str) -> Option<Time> {
     let run = Run::new(setup.clone()).finish();
     let mut observations = run.trace().observations.iter();
@@ -99,7 +99,7 @@ fn keep_if_violated<P: Protocol>(
     }
 }
 
-/// Rounds times and delays up to whole milliseconds wherever the script still passes `shows`, and
+/// Rounds times and delays up to whole milliseconds wherever the schedule still passes `shows`, and
 /// ends the run soon after.
 fn round_times<P: Protocol>(
     mut setup: SimulationConfig<P>,

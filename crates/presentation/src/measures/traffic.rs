@@ -5,7 +5,7 @@ use splitbrain_sim::protocol::{Effect, NodeId, Protocol};
 use splitbrain_sim::scheduler::Simulation;
 
 use crate::naming::Naming;
-use crate::playback::cost_tracker::is_local;
+use crate::playback::run_log::is_local;
 use crate::protocol_view::ProtocolView;
 
 pub(super) struct Traffic<P: Protocol> {

@@ -59,7 +59,7 @@ impl<P: ProtocolView> Playback<P> {
             is_busy_script && run.goal() == Goal::Idle && !self.has_recurred(changed, timeout_us);
 
         let answered = self.last_time(last_input, &|index, event| {
-            event.answers || is_unjudged || self.cost_tracker.lanes.is_answer(index)
+            event.answers || is_unjudged || self.run_log.lanes.is_answer(index)
         });
         let livelock = self.livelock_since(answered, timeout_us);
         let last_progress = livelock.unwrap_or(answered.max(changed));
@@ -166,7 +166,7 @@ impl<P: ProtocolView> Playback<P> {
             Latency::Fixed { us } | Latency::Uniform { max_us: us, .. } => us,
             Latency::Exponential { min_us, mean_us } => min_us + mean_us,
         };
-        let wait_us = self.cost_tracker.waits.longest_us().max(self.cluster.detection_us);
+        let wait_us = self.run_log.waits.longest_us().max(self.cluster.detection_us);
         let of_node = |node: u16| {
             let runtime = self.run.latest().runtime(NodeId(node));
             let rate = runtime.clock.rate_permille().min(RATE_EXACT);

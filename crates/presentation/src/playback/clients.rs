@@ -28,11 +28,11 @@ impl<P: ProtocolView> ClientRun for Playback<P> {
 
     fn lanes(&self) -> &Lanes {
         static NOTHING: Lanes = Lanes::NOTHING;
-        if self.has_tainted_history() { &NOTHING } else { &self.cost_tracker.lanes.lanes }
+        if self.has_tainted_history() { &NOTHING } else { &self.run_log.lanes.lanes }
     }
 
     fn ledger(&self) -> Option<&Ledger> {
-        Some(&self.cost_tracker.ledger)
+        Some(&self.run_log.ledger)
     }
 
     fn request_word(&self, event: u32) -> Option<RequestText> {
@@ -76,7 +76,7 @@ impl<P: ProtocolView> ClientRun for Playback<P> {
 
 impl<P: ProtocolView> Playback<P> {
     pub(super) fn request_word_at(&self, event: u32) -> Option<RequestText> {
-        let asked = &self.cost_tracker.asked;
+        let asked = &self.run_log.asked;
         let nth = asked.binary_search_by_key(&event, |(at, _)| *at).ok()?;
         let all = &self.run.setup().requests;
         // Requests are mostly taken in their order, so the search begins where it will end.

@@ -85,12 +85,12 @@ impl<P: ProtocolView> Playback<P> {
     ) -> DescribedNode {
         let (node, earlier) = (sim.world().node(id), before.node(id));
         let shown = self.shown_now(id, node);
-        let role = self.cost_tracker.roles.latest(id, at.applied);
+        let role = self.run_log.roles.latest(id, at.applied);
         let hue = self.hue(&node_tint(&shown, role));
         let mut described = DescribedNode::new(self.slots_of(id), shown, hue);
         described.is_down = !node.is_up();
         if role.is_some_and(|role| role.style.is_client()) {
-            described.fate = self.cost_tracker.ledger.latest_fate(id, at.applied);
+            described.fate = self.run_log.ledger.latest_fate(id, at.applied);
         }
         if described.items.is_empty() {
             return described;

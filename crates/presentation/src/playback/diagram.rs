@@ -21,7 +21,7 @@ const LOOKED_AT_PER_MARK: usize = 100;
 impl<P: ProtocolView> Playback<P> {
     pub(super) fn name_records_in_chinese(&self, window: &mut Window) {
         for mark in &mut window.marks {
-            let names = self.cost_tracker.chinese_names_synced(mark.event);
+            let names = self.run_log.chinese_names_synced(mark.event);
             for (record, name) in mark.records.iter_mut().zip(names) {
                 if let Some(name) = name {
                     record.name = name.to_string();
@@ -120,7 +120,7 @@ impl<P: ProtocolView> Playback<P> {
         let event = &trace.events[index as usize];
         let note = match self.notes_on(index).first() {
             // The bar of the operation shows its answer already.
-            Some(_) if self.cost_tracker.lanes.is_answer(index) => None,
+            Some(_) if self.run_log.lanes.is_answer(index) => None,
             note => note,
         };
         let is_delivery = event.category == EventCategory::Deliver;
@@ -136,7 +136,7 @@ impl<P: ProtocolView> Playback<P> {
             term: message.and_then(|id| self.log().message(id)?.term()),
             label: note.map(|(_, note)| self.note_label(note, self.naming())),
             records: match event.category {
-                EventCategory::Synced => self.cost_tracker.records_synced(index),
+                EventCategory::Synced => self.run_log.records_synced(index),
                 _ => Vec::new(),
             },
         })
@@ -153,7 +153,7 @@ impl<P: ProtocolView> Playback<P> {
         let writes = trace.writes[first..last].iter().take(count_max);
         let intervals = trace.intervals.iter().chain(writes);
         let intervals = intervals.map(|interval| band(trace, interval)).filter(touches);
-        let blocks = self.cost_tracker.blocks.list.iter().map(|held| {
+        let blocks = self.run_log.blocks.list.iter().map(|held| {
             let (from, to) = held.times(trace);
             Band { node: held.node, kind: BandKind::Blocked, from, to }
         });

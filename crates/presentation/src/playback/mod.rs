@@ -4,7 +4,6 @@ mod activity;
 mod belief_log;
 mod byzantine;
 mod clients;
-pub(crate) mod cost_tracker;
 pub mod deferred;
 mod description;
 mod diagram;
@@ -23,6 +22,7 @@ mod recorded_world;
 mod remarks;
 mod ring;
 mod role_log;
+pub(crate) mod run_log;
 mod script;
 mod simulation;
 pub mod snapshots;
@@ -55,10 +55,10 @@ use crate::comparison::identity::EventIdentity;
 use crate::events::timeline::EventDetails;
 use crate::naming::Naming;
 use crate::note_text::NoteContext;
-use crate::playback::cost_tracker::CostTracker;
 use crate::playback::deferred::{Analysis, Deferred, Examination, Inspection};
 use crate::playback::memory_log::MemoryLog;
 use crate::playback::picture::ShownCache;
+use crate::playback::run_log::RunLog;
 use crate::player::*;
 use crate::protocol_view::ProtocolView;
 use crate::run_views::{ClientRun, LogRun, RingRun, RunWords, SimulatedRun, StripeRun};
@@ -75,7 +75,7 @@ pub struct Playback<P: ProtocolView> {
     /// The requests of the run as the scenario writes them, in the same order.
     requests: Vec<TimedRequest>,
     names: WriterNames,
-    cost_tracker: CostTracker<P>,
+    run_log: RunLog<P>,
     shown: RefCell<Vec<ShownCache<P>>>,
     /// The slots of the nodes that have been asked for.
     slots: RefCell<Vec<Option<Rc<Slots>>>>,
@@ -107,7 +107,7 @@ impl<P: ProtocolView> Playback<P> {
         }
         let naming = Naming::of_run(setup.requests.len());
         Playback {
-            cost_tracker: CostTracker::new(&setup.protocol, cluster.nodes.len(), naming),
+            run_log: RunLog::new(&setup.protocol, cluster.nodes.len(), naming),
             run,
             cluster,
             requests: Vec::new(),
@@ -240,7 +240,7 @@ impl<P: ProtocolView> Playback<P> {
             return;
         }
         // The costs keep the names of records, which depend on the naming.
-        if previous.naming() != self.naming() && previous.cost_tracker.has_work() {
+        if previous.naming() != self.naming() && previous.run_log.has_work() {
             return;
         }
         let naming = self.naming();
@@ -250,8 +250,8 @@ impl<P: ProtocolView> Playback<P> {
         previous.names = std::mem::take(&mut self.names);
         *self = std::mem::replace(previous, unsimulated);
         self.run.edit(setup);
-        self.cost_tracker.naming = naming;
-        self.cost_tracker.truncate(&self.run);
+        self.run_log.naming = naming;
+        self.run_log.truncate(&self.run);
         self.slots = RefCell::default();
         self.memories = RefCell::default();
         self.palette = RefCell::default();
@@ -263,7 +263,7 @@ impl<P: ProtocolView> Player for Playback<P> {
     fn advance(&mut self, events: u32) -> Progress {
         let before = ScriptRun::steps_taken(self);
         for _ in 0..events {
-            let went_on = self.cost_tracker.step(&mut self.run);
+            let went_on = self.run_log.step(&mut self.run);
             if !went_on || ScriptRun::steps_taken(self) - before > STEPS_AT_ONCE {
                 break;
             }
@@ -407,14 +407,14 @@ impl<P: ProtocolView> Player for Playback<P> {
 
     fn roles(&self, at: Moment) -> Vec<NodeRole> {
         let role = |node: &ClusterNode| {
-            let known = self.cost_tracker.roles.latest(node.id, at.applied);
+            let known = self.run_log.roles.latest(node.id, at.applied);
             known.unwrap_or_else(|| unnamed_role(node))
         };
         self.cluster.nodes.iter().map(role).collect()
     }
 
     fn role_spans(&self) -> &[RoleSpan] {
-        &self.cost_tracker.roles.spans
+        &self.run_log.roles.spans
     }
 
     fn quorums(&self, at: Moment) -> Vec<Quorum> {
@@ -455,7 +455,7 @@ impl<P: ProtocolView> Player for Playback<P> {
     }
 
     fn belief_changes(&self) -> Option<&[BeliefChange]> {
-        self.cost_tracker.beliefs.as_ref().map(|log| &log.changes[..])
+        self.run_log.beliefs.as_ref().map(|log| &log.changes[..])
     }
 
     fn properties(&self, at: Moment, lang: Lang) -> Vec<PropertyView> {

@@ -68,7 +68,7 @@ impl<P: ProtocolView> Playback<P> {
             if !node.is_up() {
                 return None;
             }
-            let role = self.cost_tracker.roles.latest(id, event + 1);
+            let role = self.run_log.roles.latest(id, event + 1);
             Some(known.after_step(NodeEvent {
                 node: self.original(id),
                 event,

@@ -135,7 +135,7 @@ impl<P: ProtocolView> Playback<P> {
             self.protocol().cost_view().locks(me, node.state.as_ref(), &node.synced).into_iter();
         let view = |Lock { key, holder, waiters }| {
             let holding = (id, key, holder);
-            let since = self.cost_tracker.locks.since(self.run.trace(), &holding, now);
+            let since = self.run_log.locks.since(self.run.trace(), &holding, now);
             let (_, key, holder) = holding;
             LockView { key, holder, since, waiters }
         };
@@ -152,7 +152,7 @@ impl<P: ProtocolView> Playback<P> {
                 self.crashed_since(block.node, at.time).unwrap_or(at.time)
             } else {
                 let holding = (block.node, String::new(), block.work.clone());
-                self.cost_tracker.blocks.since(self.run.trace(), &holding, at.time)
+                self.run_log.blocks.since(self.run.trace(), &holding, at.time)
             };
             BlockView { block, since }
         };

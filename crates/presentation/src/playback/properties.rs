@@ -156,7 +156,7 @@ impl<P: ProtocolView> Playback<P> {
                 self.cluster.nodes[request.node.index()].is_client
                     && request.answered().is_some_and(|at| at.event < so_far.applied)
             };
-            return !self.cost_tracker.ledger.requests.iter().any(is_served);
+            return !self.run_log.ledger.requests.iter().any(is_served);
         }
         if self.cluster.nodes.iter().any(|node| node.is_client) {
             // A lock has served a client once that has held it.

@@ -49,7 +49,7 @@ impl<P: ProtocolView> RunWords for Playback<P> {
         // The trace does not keep responses. Those to clients with a session are in the lanes.
         let answers = trace.events.get(index as usize).is_some_and(|event| event.answers);
         if answers
-            && !self.cost_tracker.lanes.is_answer(index)
+            && !self.run_log.lanes.is_answer(index)
             && let Some(event) = self.run.replay(index)
         {
             let responses = event.effects.iter().filter_map(|effect| match effect {

@@ -1,5 +1,5 @@
-//! Tracks the costs of a run: messages and writes per unit of work, how long locks were held, and
-//! which nodes were blocked. Anything that the trace stores is not stored again.
+//! What a player records beside a run's trace, event by event: costs, locks, roles, beliefs, client
+//! lanes and the ledger. Anything that the trace stores is not stored again.
 
 use std::cell::RefCell;
 
@@ -23,7 +23,7 @@ use crate::playback::role_log::RoleLog;
 use crate::protocol_view::ProtocolView;
 use crate::topics::costs::*;
 
-pub(super) struct CostTracker<P: Protocol> {
+pub(super) struct RunLog<P: Protocol> {
     works: Vec<Work>,
     names: LiteMap<String, u32>,
     /// Messages that belong to a unit of work, each with the index of that unit.
@@ -86,11 +86,11 @@ struct Record {
     settled: OptionalIndex,
 }
 
-impl<P: ProtocolView> CostTracker<P> {
+impl<P: ProtocolView> RunLog<P> {
     /// `nodes` includes twins.
-    pub(super) fn new(protocol: &P, nodes: usize, naming: Naming) -> CostTracker<P> {
+    pub(super) fn new(protocol: &P, nodes: usize, naming: Naming) -> RunLog<P> {
         let has_beliefs = protocol.membership_view().has_beliefs();
-        CostTracker {
+        RunLog {
             works: Vec::new(),
             names: LiteMap::new(),
             sent: Vec::new(),
@@ -118,7 +118,7 @@ impl<P: ProtocolView> CostTracker<P> {
         !self.works.is_empty()
     }
 
-    /// Rolls the tracker back to the last event of `run`, after an edit has truncated the run.
+    /// Rolls the log back to the last event of `run`, after an edit has truncated the run.
     pub(super) fn truncate(&mut self, run: &Run<P>) {
         let count = run.event_count();
 

@@ -23,7 +23,7 @@ impl<P: ProtocolView> SimulatedRun for Playback<P> {
     }
 
     fn costs(&self, at: Moment) -> Costs {
-        self.cost_tracker.costs(&self.run, at.applied, at.time, self.cluster.message_kinds.len())
+        self.run_log.costs(&self.run, at.applied, at.time, self.cluster.message_kinds.len())
     }
 
     fn awaited(&self, at: Moment) -> Vec<(NodeId, NodeId)> {

@@ -36,7 +36,7 @@ impl<P: ProtocolView> Playback<P> {
                     lease_ends = lease_ends.or(Some(drain.ends));
                 }
             }
-            let role = self.cost_tracker.roles.latest(node, applied);
+            let role = self.run_log.roles.latest(node, applied);
             let holding =
                 self.protocol().holding(self.original(node), at.state.as_ref(), &at.synced);
             LaneState {

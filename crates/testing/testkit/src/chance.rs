@@ -1,4 +1,4 @@
-//! Generated networks and fault scripts: plain functions of a seed.
+//! Generated networks and fault schedules: plain functions of a seed.
 
 use splitbrain_sim::fault::{Fault, MessageName, TimedFault};
 use splitbrain_sim::protocol::NodeId;

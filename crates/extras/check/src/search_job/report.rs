@@ -19,7 +19,7 @@ pub struct SearchReport {
     /// The index of the violated property, and the steps of a run that violates it.
     pub property: Option<usize>,
     pub steps: Vec<String>,
-    /// The link of a scenario with this run; `None` if no timed script takes these steps.
+    /// The link of a scenario with this run; `None` if no schedule takes these steps.
     pub payload: Option<String>,
     /// The number of random runs with running clocks that were tried.
     pub timed_runs: u32,

@@ -170,7 +170,7 @@ impl<P: ProtocolView> ViolationSearch for TypedViolationSearch<P> {
         });
         let (property, steps) = runs.min_by_key(|(_, steps)| steps.len())?;
         let steps = [&model.prefix[..], &steps].concat();
-        let setup = shrink::shortest_script(model, &steps, model.properties[property])?;
+        let setup = shrink::shortest_schedule(model, &steps, model.properties[property])?;
         Some(self.subject.counterexample(setup, property, IN_EVERY_SCHEDULE))
     }
 

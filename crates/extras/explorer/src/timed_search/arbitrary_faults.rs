@@ -11,7 +11,7 @@ use crate::timed_search::{EVENTS_MAX, add_faults};
 
 /// Adds arbitrary faults to a variation.
 pub struct ArbitraryFaults<'a, P: Protocol> {
-    pub script: &'a mut SimulationConfig<P>,
+    pub schedule: &'a mut SimulationConfig<P>,
     pub random: &'a mut RandomFaults,
     /// The number of events that must stay as they are, and the time of the last one.
     pub prefix: (u32, Time),
@@ -48,7 +48,7 @@ impl<P: Protocol> ArbitraryFaults<'_, P> {
     /// The nodes that are Byzantine after the prefix, and random ones up to `most` in all.
     fn choose_byzantine(&mut self, most: u32) -> Vec<NodeId> {
         let mut chosen = self.after_prefix().world().byzantine_nodes().to_vec();
-        let protocol = &self.script.protocol;
+        let protocol = &self.schedule.protocol;
         let mut honest: Vec<NodeId> = (0..protocol.nodes()).map(NodeId).collect();
         honest.retain(|node| protocol.may_be_byzantine(*node) && !chosen.contains(node));
         while chosen.len() < most as usize
@@ -67,7 +67,7 @@ impl<P: Protocol> ArbitraryFaults<'_, P> {
         let is_early = is_first && self.random.up_to(2) == 0;
         let at = if is_early { self.prefix.1 + 1_000 } else { self.random.time() };
         let at = at.max(self.prefix.1 + 1);
-        let others = (0..self.script.protocol.nodes()).map(NodeId).filter(|other| *other != node);
+        let others = (0..self.schedule.protocol.nodes()).map(NodeId).filter(|other| *other != node);
         let (side, rest): (Vec<NodeId>, Vec<NodeId>) = others.partition(|_| self.random.is_heads());
         let extra_us = self.random.duration_us().min(self.slow_max_us);
         if self.random.is_heads() {
@@ -78,7 +78,7 @@ impl<P: Protocol> ArbitraryFaults<'_, P> {
             }
         }
         self.random.list.push(TimedFault { at, fault: Fault::Twin { node, side } });
-        add_faults(self.script, self.random);
+        add_faults(self.schedule, self.random);
     }
 
     fn add_one_of(&mut self, faults: Vec<TimedFault>) {
@@ -86,12 +86,12 @@ impl<P: Protocol> ArbitraryFaults<'_, P> {
         let last = self.random.up_to(faults.len().saturating_sub(1) as u64);
         let index = if self.random.is_heads() { last } else { self.random.up_to(last) };
         self.random.list.extend(faults.into_iter().nth(index as usize));
-        add_faults(self.script, self.random);
+        add_faults(self.schedule, self.random);
     }
 
     fn after_prefix(&self) -> Simulation<P> {
-        let mut simulation = Simulation::new(self.script);
-        (0..self.prefix.0).for_each(|_| _ = simulation.step(self.script));
+        let mut simulation = Simulation::new(self.schedule);
+        (0..self.prefix.0).for_each(|_| _ = simulation.step(self.schedule));
         simulation
     }
 
@@ -101,7 +101,7 @@ impl<P: Protocol> ArbitraryFaults<'_, P> {
         let mut simulation = self.after_prefix();
         let mut lies = Vec::new();
         for _ in 0..EVENTS_MAX {
-            let Some(event) = simulation.step(self.script) else { break };
+            let Some(event) = simulation.step(self.schedule) else { break };
             let world = simulation.world();
             for sent in event.sent.into_iter().filter(|sent| !sent.is_copy) {
                 if !byzantine.contains(&world.original(sent.from)) {
@@ -110,14 +110,14 @@ impl<P: Protocol> ArbitraryFaults<'_, P> {
                 let from = sent.from;
                 let to = world.original(sent.to);
                 let message = MessageName { from, to, nth: sent.nth };
-                let mut faults = self.script.faults.iter().map(|timed| &timed.fault);
+                let mut faults = self.schedule.faults.iter().map(|timed| &timed.fault);
                 if faults.any(
                     |fault| matches!(fault, Fault::Lie { message: told, .. } if *told == message),
                 ) {
                     continue;
                 }
                 let envelope = Envelope { from, to, message: sent.message };
-                let variants = 0..world.lies(&self.script.protocol, &envelope).len() as u32;
+                let variants = 0..world.lies(&self.schedule.protocol, &envelope).len() as u32;
                 let at = event.time + 1;
                 lies.extend(
                     variants
@@ -135,10 +135,10 @@ impl<P: Protocol> ArbitraryFaults<'_, P> {
         let mut rots = Vec::new();
         let mut known = vec![None; simulation.world().nodes().count()];
         for _ in 0..EVENTS_MAX {
-            let Some(event) = simulation.step(self.script) else { break };
+            let Some(event) = simulation.step(self.schedule) else { break };
             let Some(node) = event.kind.node() else { continue };
             let world = simulation.world();
-            let places = world.rot_places(&self.script.protocol, node);
+            let places = world.rot_places(&self.schedule.protocol, node);
             let now = Some((places, world.node(node).synced.clone()));
             if known[node.index()] != now {
                 known[node.index()] = now;

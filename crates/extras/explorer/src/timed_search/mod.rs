@@ -72,7 +72,7 @@ struct Found {
 
 impl<P: Protocol> TimedSearch<P> {
     /// Tries the variation with this number. If it violates a property, returns that with a small
-    /// script which does so.
+    /// schedule which does so.
     pub fn attempt(&self, number: u32) -> Option<(Property, SimulationConfig<P>)> {
         self.attempt_with(number, ArbitraryBudget::default())
     }
@@ -101,21 +101,21 @@ impl<P: Protocol> TimedSearch<P> {
 
     fn attempt_in(&self, number: u32, scope: &Scope<P>) -> Option<(Property, SimulationConfig<P>)> {
         let model = scope.model;
-        let violation = |script: &_, properties: &[_]| match scope.is_within_budget {
-            true => within_budget::first_violation(model, script, properties, self.prefix.0),
-            false => self.violation(script, properties, model.timing().rates()),
+        let violation = |schedule: &_, properties: &[_]| match scope.is_within_budget {
+            true => within_budget::first_violation(model, schedule, properties, self.prefix.0),
+            false => self.violation(schedule, properties, model.timing().rates()),
         };
-        let mut script = self.variation(number, scope);
-        let Found { property, at, .. } = violation(&script, &self.properties)?;
-        script.requests.retain(|(time, ..)| *time <= at);
+        let mut schedule = self.variation(number, scope);
+        let Found { property, at, .. } = violation(&schedule, &self.properties)?;
+        schedule.requests.retain(|(time, ..)| *time <= at);
         let bounds = Bounds::new(model);
-        let shows = |script: &_| {
-            let found = violation(script, &[property])?;
-            bounds.allow(script, found.events).then_some(found.at)
+        let shows = |schedule: &_| {
+            let found = violation(schedule, &[property])?;
+            bounds.allow(schedule, found.events).then_some(found.at)
         };
-        shows(&script)?;
+        shows(&schedule)?;
         // The first pass cuts the run short, which can make more of its faults needless.
-        Some((property, shrink::smallest(shrink::smallest(script, &shows), &shows)))
+        Some((property, shrink::smallest(shrink::smallest(schedule, &shows), &shows)))
     }
 
     /// The model whose bounds a variation has to keep.
@@ -127,16 +127,16 @@ impl<P: Protocol> TimedSearch<P> {
         ProtocolModel::new(protocol, requests, budget, Vec::new(), prefix).ordered(&network)
     }
 
-    /// Returns the script's first violation of one of the properties. A stall, or a violation with
-    /// clocks wrong beyond the assumptions, counts only if the intact protocol survives the same
-    /// script.
+    /// Returns the schedule's first violation of one of the properties. A stall, or a violation
+    /// with clocks wrong beyond the assumptions, counts only if the intact protocol survives the
+    /// same schedule.
     fn violation(
         &self,
-        script: &SimulationConfig<P>,
+        schedule: &SimulationConfig<P>,
         properties: &[Property],
         Rates { slowest, fastest }: Rates,
     ) -> Option<Found> {
-        let found = self.first_violation(script.clone(), properties)?;
+        let found = self.first_violation(schedule.clone(), properties)?;
         let is_wrong_clock = |timed: &TimedFault| match timed.fault {
             Fault::DriftClock { rate_permille, .. } => {
                 !(slowest..=fastest).contains(&rate_permille)
@@ -145,21 +145,21 @@ impl<P: Protocol> TimedSearch<P> {
         };
         let is_added =
             |timed: &TimedFault| is_wrong_clock(timed) && !self.scenario.faults.contains(timed);
-        if found.property.kind == PropertyKind::Safety && !script.faults.iter().any(is_added) {
+        if found.property.kind == PropertyKind::Safety && !schedule.faults.iter().any(is_added) {
             return Some(found);
         }
-        let intact = SimulationConfig { protocol: self.intact.clone()?, ..script.clone() };
+        let intact = SimulationConfig { protocol: self.intact.clone()?, ..schedule.clone() };
         self.first_violation(intact, &self.properties).is_none().then_some(found)
     }
 
-    /// Simulates the script, and returns its first safety violation, or else a stall that lasts to
-    /// the end of the run.
+    /// Simulates the schedule, and returns its first safety violation, or else a stall that lasts
+    /// to the end of the run.
     fn first_violation(
         &self,
-        script: SimulationConfig<P>,
+        schedule: SimulationConfig<P>,
         properties: &[Property],
     ) -> Option<Found> {
-        let mut run = Run::new(script);
+        let mut run = Run::new(schedule);
         run.advance(self.prefix.0.saturating_add(EVENTS_MAX));
         let trace = run.trace();
         let of_safety = trace.observations.iter().find_map(|(event, found)| {
@@ -186,37 +186,37 @@ impl<P: Protocol> TimedSearch<P> {
 
     fn variation(&self, number: u32, scope: &Scope<P>) -> SimulationConfig<P> {
         let Scope { model, arbitrary, .. } = *scope;
-        let mut script = self.scenario.clone();
+        let mut schedule = self.scenario.clone();
         let is_from_start = self.prefix.0 == 0;
         let from = self.prefix.1;
         let window_us = self.window_us(number, scope);
-        let nodes = script.protocol.nodes();
+        let nodes = schedule.protocol.nodes();
         let timing = model.timing();
         let mut random = RandomFaults::new(number, nodes, (from, window_us), self.budget);
 
         let is_past = |at: Time| !is_from_start && at <= from;
-        script.faults.retain(|timed| is_clock_fault(timed) || is_past(timed.at));
+        schedule.faults.retain(|timed| is_clock_fault(timed) || is_past(timed.at));
 
         let delay = timing.delay().unwrap_or(Span::between(0, DELAY_MAX_US));
         let mut latency_us = delay.min_us;
         if is_from_start {
-            script.seed = u64::from(number) + 1;
+            schedule.seed = u64::from(number) + 1;
             let usual_us = if random.is_heads() { 10_000 } else { 1_000 };
             latency_us = delay.min_us.max(usual_us).min(delay.max_us).max(1);
             let mut default = LinkConfig::fixed(latency_us);
             if scope.is_within_budget && random.is_heads() {
                 default.latency = Latency::Uniform { min_us: delay.min_us, max_us: latency_us };
             }
-            script.network = Network { default, ..Network::default() };
-            timing.links.apply_to(&mut script.network);
+            schedule.network = Network { default, ..Network::default() };
+            timing.links.apply_to(&mut schedule.network);
         }
         if random.is_heads() {
-            let first = script.requests.partition_point(|(at, ..)| is_past(*at));
-            script.requests[first..].iter_mut().for_each(|(at, ..)| *at = random.time());
-            keep_order_at_each_node(&mut script.requests[first..]);
+            let first = schedule.requests.partition_point(|(at, ..)| is_past(*at));
+            schedule.requests[first..].iter_mut().for_each(|(at, ..)| *at = random.time());
+            keep_order_at_each_node(&mut schedule.requests[first..]);
         }
 
-        let times = script.requests.iter().map(|(at, ..)| *at);
+        let times = schedule.requests.iter().map(|(at, ..)| *at);
         random.requests = times.filter(|at| !is_past(*at)).collect();
 
         let victim = random.node();
@@ -230,32 +230,33 @@ impl<P: Protocol> TimedSearch<P> {
             random.add_drift(timing.rates());
         }
 
-        sort_by_number(&mut script.requests, |(at, ..)| at.us().into());
-        let stall_timeout_us = script.protocol.stall_timeout_us().min(WINDOW_MAX_US);
-        script.until = from + 3 * window_us + 2 * stall_timeout_us;
+        sort_by_number(&mut schedule.requests, |(at, ..)| at.us().into());
+        let stall_timeout_us = schedule.protocol.stall_timeout_us().min(WINDOW_MAX_US);
+        schedule.until = from + 3 * window_us + 2 * stall_timeout_us;
 
-        add_faults(&mut script, &mut random);
+        add_faults(&mut schedule, &mut random);
         if !arbitrary.is_empty() {
-            let script = &mut script;
+            let schedule = &mut schedule;
             let random = &mut random;
             let prefix = self.prefix;
-            ArbitraryFaults { script, random, prefix, slow_max_us }.add(arbitrary);
+            ArbitraryFaults { schedule, random, prefix, slow_max_us }.add(arbitrary);
         }
         if random.needs_targets() {
-            let mut targets = self.targets(&script, from + 2 * window_us);
+            let mut targets = self.targets(&schedule, from + 2 * window_us);
             targets.spare(&|link| timing.links.is_local(link), &model.spared);
             random.add_targeted_faults(&targets, delay.max_us);
-            add_faults(&mut script, &mut random);
+            add_faults(&mut schedule, &mut random);
         }
-        script
+        schedule
     }
 
     /// The messages and writes of a variation after the prefix, up to a time.
-    fn targets(&self, script: &SimulationConfig<P>, until: Time) -> Targets {
-        let mut simulation = Simulation::new(script);
+    fn targets(&self, schedule: &SimulationConfig<P>, until: Time) -> Targets {
+        let mut simulation = Simulation::new(schedule);
         let mut targets = Targets::default();
         let count = self.prefix.0.saturating_add(EVENTS_MAX);
-        let events = (0..count).map_while(|_| simulation.step(script)).skip(self.prefix.0 as usize);
+        let events =
+            (0..count).map_while(|_| simulation.step(schedule)).skip(self.prefix.0 as usize);
         events.take_while(|event| event.time <= until).for_each(|event| targets.add(&event));
         targets
     }
@@ -273,9 +274,9 @@ fn add_outages<P: Protocol>(random: &mut RandomFaults, scope: &Scope<P>) {
     }
 }
 
-fn add_faults<P: Protocol>(script: &mut SimulationConfig<P>, random: &mut RandomFaults) {
-    script.faults.append(&mut random.list);
-    sort_by_number(&mut script.faults, |timed| timed.at.us().into());
+fn add_faults<P: Protocol>(schedule: &mut SimulationConfig<P>, random: &mut RandomFaults) {
+    schedule.faults.append(&mut random.list);
+    sort_by_number(&mut schedule.faults, |timed| timed.at.us().into());
 }
 
 /// Exchanges the times of requests so that each node gets its own in the order of the list.

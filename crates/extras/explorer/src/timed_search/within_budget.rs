@@ -9,15 +9,15 @@ use splitbrain_sim::scheduler::SimulationConfig;
 use crate::protocol_model::ProtocolModel;
 use crate::timed_search::{EVENTS_MAX, Found};
 
-/// Simulates the script for as long as it is a run of the model. Returns its first violation of an
-/// invariant, or else of a script's goal if it gets stuck without that.
+/// Simulates the schedule for as long as it is a run of the model. Returns its first violation of
+/// an invariant, or else of a script's goal if it gets stuck without that.
 pub fn first_violation<P: Protocol>(
     model: &ProtocolModel<P>,
-    script: &SimulationConfig<P>,
+    schedule: &SimulationConfig<P>,
     properties: &[Property],
     prefix: u32,
 ) -> Option<Found> {
-    let mut run = Run::with_few_snapshots(script.clone());
+    let mut run = Run::with_few_snapshots(schedule.clone());
     let (mut firings, mut seen) = (0, 0);
     while run.event_count() < prefix.saturating_add(EVENTS_MAX) {
         let mut is_firing = false;
@@ -39,7 +39,7 @@ pub fn first_violation<P: Protocol>(
         if let Some(property) = violated.find(is_meant) {
             return Some(Found { property, at, events });
         }
-        if script.protocol.hooks().is_some_and(|hooks| hooks.is_pruned(run.observer())) {
+        if schedule.protocol.hooks().is_some_and(|hooks| hooks.is_pruned(run.observer())) {
             return None;
         }
     }
