@@ -249,13 +249,16 @@ impl Property {
     }
 }
 
-/// The value of [`Observation::bears_on`] that marks a finding as the loss of a goal: a liveness
-/// goal that must eventually stay true has turned false again.
-#[doc(hidden)]
-pub const GOAL_LOST: &[Property] = &[Property::liveness("")];
-
-/// The value of [`Observation::bears_on`] that marks a finding as an explanation.
-pub(crate) const EXPLAINS: &[Property] = &[Property::safety("")];
+/// What the simulator does with an [`Observation`].
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
+pub enum ObservationKind {
+    /// It is recorded with the properties that it bears on or violates.
+    Finding,
+    /// It is only for readers, and in no output for programs.
+    Explanation,
+    /// It is recorded, and says that a goal which must eventually stay true has turned false again.
+    GoalLost,
+}
 
 /// A finding of the observer, with the property that it violates or the properties that it is
 /// evidence for.
@@ -267,23 +270,31 @@ pub struct Observation<F> {
     pub bears_on: &'static [Property],
     /// The property that the finding violates, if any.
     pub violates: Option<Property>,
+    /// What the simulator does with it.
+    pub kind: ObservationKind,
 }
 
 impl<F> Observation<F> {
     /// Reports a finding that violates `property`.
     pub fn violation(finding: F, property: Property) -> Observation<F> {
-        Observation { finding, bears_on: &[], violates: Some(property) }
+        Observation { violates: Some(property), ..Observation::evidence(finding, &[]) }
     }
 
     /// Reports a finding that violates nothing but helps to explain these properties.
     pub fn evidence(finding: F, bears_on: &'static [Property]) -> Observation<F> {
-        Observation { finding, bears_on, violates: None }
+        Observation { finding, bears_on, violates: None, kind: ObservationKind::Finding }
     }
 
     /// Reports a finding that is only for readers, such as a deadlock. Like
     /// [`Effects::explain`], it is in no output for programs.
     pub fn explanation(finding: F) -> Observation<F> {
-        Observation::evidence(finding, EXPLAINS)
+        Observation { kind: ObservationKind::Explanation, ..Observation::evidence(finding, &[]) }
+    }
+
+    /// Reports that a script's goal, which must eventually stay true, has turned false again.
+    #[doc(hidden)]
+    pub fn goal_lost(finding: F) -> Observation<F> {
+        Observation { kind: ObservationKind::GoalLost, ..Observation::evidence(finding, &[]) }
     }
 }
 

@@ -64,7 +64,7 @@ pub trait ScriptHooks<P: Protocol = Self> {
     fn has_skipped(&self, seen: &P::Observer, property: Property) -> bool;
     /// Returns whether a goal that must eventually stay true is false now, or `None` if the script
     /// has no such goal. In a timed run, the observer also reports each time that the goal turns
-    /// false, with [`GOAL_LOST`](crate::protocol::GOAL_LOST).
+    /// false, with [`GoalLost`](crate::protocol::ObservationKind::GoalLost).
     fn misses_lasting_goal(&self, seen: &P::Observer) -> Option<bool>;
     /// Describes the observer's history variables for display.
     fn remembered(&self, seen: &P::Observer) -> StateRows;

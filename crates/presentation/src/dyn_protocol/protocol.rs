@@ -143,8 +143,8 @@ trait ErasedProtocol {
     ) {
         let mut typed = Vec::new();
         self.0.observe(seen.edit(), &TypedWorld::new(world), &mut typed);
-        for Observation { finding, bears_on, violates } in typed {
-            found.push(Observation { finding: Value::displayable(finding), bears_on, violates });
+        for Observation { finding, bears_on, violates, kind } in typed {
+            found.push(Observation { finding: Value::displayable(finding), bears_on, violates, kind });
         }
     }
 

@@ -5,7 +5,7 @@ use splitbrain_script::error::ScriptError;
 use splitbrain_script::interpreter::PROPERTY_STEPS_MAX;
 use splitbrain_script::program::{Formula, Property, PropertyKind, Remembered};
 use splitbrain_script::value::{Item, SIZE_MAX, Value};
-use splitbrain_sim::protocol::{GOAL_LOST, NodeId, Observation};
+use splitbrain_sim::protocol::{NodeId, Observation};
 use splitbrain_sim::world_view::WorldView;
 
 use crate::own::formulas::{Unknown, View};
@@ -181,7 +181,7 @@ impl<'a> Judgement<'a> {
             if is_timed && seen.is_settled == Some(true) && truth == Some(false) {
                 let why = view.evidence(&goal.condition, &mut self.evidence_steps_left);
                 let finding = Finding::lost_goal(&goal.name, &why);
-                self.found.push(Observation::evidence(finding, GOAL_LOST));
+                self.found.push(Observation::goal_lost(finding));
             }
         }
 

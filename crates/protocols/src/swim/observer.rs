@@ -210,7 +210,10 @@ impl Observer {
             }
             Status::Dead if self.false_positives.insert((member, incarnation), ()).is_none() => {
                 let finding = Finding::FalsePositive { member, incarnation, by };
-                Some(Observation { finding, bears_on: &[NO_RETURN], violates: Some(ACCURATE) })
+                Some(Observation {
+                    bears_on: &[NO_RETURN],
+                    ..Observation::violation(finding, ACCURATE)
+                })
             }
             _ => None,
         }

@@ -4,7 +4,7 @@ use std::cell::RefCell;
 
 use crate::event::{Event, EventCategory, EventKind};
 use crate::fault::Fault;
-use crate::protocol::{EXPLAINS, GOAL_LOST, Goal, Protocol};
+use crate::protocol::{Goal, ObservationKind, Protocol};
 use crate::recording::cursor::Cursor;
 use crate::recording::load::Load;
 use crate::recording::spaced::{Spaced, UNLIMITED};
@@ -246,7 +246,7 @@ impl<P: Protocol> Run<P> {
         let last_request = self.setup.requests.last().map(|(at, ..)| *at);
         let calm_from = self.last_fault().max(last_request).unwrap_or_default();
         let findings = self.trace.observations.iter().rev();
-        let mut losses = findings.filter(|(_, found)| found.bears_on == GOAL_LOST);
+        let mut losses = findings.filter(|(_, found)| found.kind == ObservationKind::GoalLost);
         let event = losses.next()?.0;
         let last = self.trace.time(event);
         let mut earlier = losses.map(|(event, _)| self.trace.time(*event));
@@ -312,7 +312,7 @@ impl<P: Protocol> Run<P> {
             if is_script {
                 self.load.add_finding(&self.setup.protocol, &found.finding);
             }
-            if found.bears_on == EXPLAINS {
+            if found.kind == ObservationKind::Explanation {
                 self.trace.explained_findings.push((index, found.finding));
             } else {
                 self.trace.observations.push((index, found));
