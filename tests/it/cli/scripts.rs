@@ -3,6 +3,7 @@
 use std::fs;
 use std::path::Path;
 
+use regex_lite::Regex;
 use splitbrain::script::LANGUAGE_VERSION;
 use splitbrain_testkit::snapshot::assert_snapshot;
 
@@ -125,10 +126,12 @@ fn of_a_storm_of_messages_only_a_sample_is_drawn() {
     let sends = "send M() to nodes\n".repeat(3);
     let text = &format!("node A * 20 {{ on start {{ {sends} }}\n on M() {{}} }}");
     let picture = printed(&["render", "-", "--at", "3", "--view", "cluster"], text);
-    // 1,200 are in flight. Those that are drawn are closed shapes in one path.
-    let shapes =
-        picture.lines().flat_map(|line| line.split('<')).map(|tag| tag.matches('z').count());
-    assert_eq!(shapes.max(), Some(200));
+
+    // 1,200 are in flight. Those that are drawn are circles of radius 3.5 in one path.
+    let dot = Regex::new(r"M[\d. -]+(a3\.5 3\.5 0 1 0 -?7 0){2}z").expect("a pattern");
+    let dots = picture.split("<path").map(|path| dot.find_iter(path).count());
+    assert_eq!(dots.max(), Some(200));
+
     // Each of the 20 nodes has seven groups; a message has none.
     assert!(picture.matches("<g").count() < 7 * 20 + 30);
 }

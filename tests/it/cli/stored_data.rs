@@ -208,7 +208,11 @@ fn assert_shared_code_opens(release: &str, link: &str, count: usize) {
 
 #[test]
 fn images_of_0_6_open_the_runs_whose_hashes_they_carry() {
-    for file in cases("images", 8).into_iter().filter(|file| file.starts_with(STORED_0_6)) {
+    let mut files = cases("images", 8);
+    files.retain(|file| file.starts_with(STORED_0_6));
+    assert_eq!(files.len(), 3);
+
+    for file in files {
         let payload = image_metadata::payload(&fs::read(file).expect("an image")).expect("a link");
         assert_same_run(&link::decode(&payload, PROTOCOLS).expect(&payload), &payload);
     }
@@ -310,7 +314,8 @@ mod thorough {
         assert_eq!(changed_links(STORED_0_6, 36), CHANGED_SINCE_0_6);
     }
 
-    /// Links with `algo=modulo` or `hash=poorkeys`, and the six new stories, as typed and as shared.
+    /// Links with `algo=modulo` or `hash=poorkeys`, and the six new stories, as typed and as
+    /// shared.
     #[test]
     fn links_of_0_7_open_the_same_runs() {
         assert_eq!(changed_links(STORED_0_7, 34), [""; 0]);
@@ -326,7 +331,8 @@ mod thorough {
         assert_shared_code_opens(STORED_0_8, "texts/names.link", 10);
     }
 
-    /// The links in a release's `links.tsv` whose runs have changed. Each must say so when it opens.
+    /// The links in a release's `links.tsv` whose runs have changed. Each must say so when it
+    /// opens.
     fn changed_links(release: &str, count: usize) -> Vec<String> {
         let lines = read(Path::new(release), "links.tsv");
         assert_eq!(lines.lines().count(), count);
@@ -412,8 +418,8 @@ mod thorough {
         }
     }
 
-    /// Each story of a topic with faults, and with a note of one's own. Each of their scripts with a
-    /// rule changed, and as a sandbox after a crash.
+    /// Each story of a topic with faults, and with a note of one's own. Each of their scripts with
+    /// a rule changed, and as a sandbox after a crash.
     #[test]
     fn links_of_topics_open_their_runs_and_can_be_edited_and_shared_again() {
         let links =

@@ -159,13 +159,21 @@ mod thorough {
     #[test]
     fn garbage_is_refused() {
         check(20_000, prop::collection::vec(any::<u8>(), 0..=60), |bytes| {
-            let text: String = bytes.iter().map(|byte| char::from(b' ' + byte % 95)).collect();
-            for link in [packed(&bytes), format!("1.{text}"), format!("7{text}")] {
-                let Err(error) = decode(&link) else { continue };
+            let body = Base64UrlUnpadded::encode_string(&bytes);
+            for link in [packed(&bytes), format!("1.{body}"), format!("7{body}")] {
+                let error = decode(&link).expect_err(&link);
                 assert!(error.to_string().len() < 300, "{error}");
             }
-            if let Ok(decoded) = decode(&packed(&bytes)) {
-                validate::well_formed(&decoded.scenario, &protocols()).expect("well-formed");
+
+            // Any printable text may have a valid link behind a `#`.
+            let text: String = bytes.iter().map(|byte| char::from(b' ' + byte % 95)).collect();
+            for link in [format!("1.{text}"), format!("7{text}")] {
+                match decode(&link) {
+                    Ok(decoded) => {
+                        validate::well_formed(&decoded.scenario, &protocols()).expect(&link);
+                    }
+                    Err(error) => assert!(error.to_string().len() < 300, "{error}"),
+                }
             }
         });
     }
