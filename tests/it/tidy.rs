@@ -28,7 +28,8 @@ const READS_NOTES: &str = "notes::reading";
 
 const WORDS_PER_MAP: usize = 1_500;
 
-const LINES_PER_FUNCTION: usize = 70;
+/// As for a function, in clippy.toml.
+const LINES_PER_NOTE: usize = 70;
 const COLUMNS: usize = 100;
 /// Files that may import each other in a circle. A protocol's own folder is left out: there the
 /// protocol and its roles know each other.
@@ -499,45 +500,6 @@ fn spread<'a>(prefix: &str, rest: &'a str, found: &mut Vec<String>) -> &'a str {
     }
 }
 
-/// Names and lengths of functions, by the indentation rustfmt gives. Blank lines and comments don't
-/// count, so that the limit never argues against a paragraph or a reason.
-fn functions(text: &str) -> Vec<(String, usize)> {
-    let lines: Vec<&str> = text.lines().collect();
-    let mut found = Vec::new();
-    for (start, line) in lines.iter().enumerate() {
-        let trimmed = line.trim_start();
-        let indent = line.len() - trimmed.len();
-        let head = trimmed.split('(').next().unwrap_or_default();
-        let mut words = head.split_whitespace();
-        if !words.any(|word| word == "fn") || trimmed.starts_with("//") {
-            continue;
-        }
-        let Some(name) = words.next() else { continue };
-        let body = &lines[start..];
-        let has_block = body
-            .iter()
-            .find(|line| line.ends_with(['{', ';', '}']))
-            .is_some_and(|line| line.ends_with('{'));
-        let close = format!("{}}}", " ".repeat(indent));
-        if let Some(end) = body.iter().position(|line| *line == close && has_block) {
-            let length = body[..=end].iter().filter(|line| is_code(line)).count();
-            found.push((name.to_string(), length));
-        }
-    }
-    found
-}
-
-fn is_code(line: &str) -> bool {
-    let line = line.trim_start();
-    !line.is_empty() && !line.starts_with("//")
-}
-
-#[test]
-fn blank_lines_and_comments_do_not_lengthen_a_function() {
-    let text = "fn a() {\n    // Why.\n    b();\n\n    c(); // Why.\n}\n";
-    assert_eq!(functions(text), [("a".to_string(), 4)]);
-}
-
 #[test]
 fn the_reader_of_imports_reads_groups() {
     let code = "use crate::sim::{time::Time, fault::{Fault, Kind}};\nfn f(x: crate::view::A) {}";
@@ -551,8 +513,6 @@ fn the_reader_of_imports_reads_groups() {
         ["ring::self", "ring::Key", "ring::update::f"]
     );
     assert_eq!(strip("let a = \"HashMap\"; // f32"), "let a = ; \n");
-    let text = "fn a() {\n    1\n}\n\ntrait X {\n    fn b() {}\n    fn c();\n}\n";
-    assert_eq!(functions(text), [("a".to_string(), 3)]);
 }
 
 mod thorough {
@@ -596,16 +556,13 @@ mod thorough {
     }
 
     #[test]
-    fn functions_and_lines_keep_their_size() {
+    fn lines_and_the_arms_of_notes_keep_their_size() {
         let mut wrong = Vec::new();
         for source in sources() {
-            for (name, length) in functions(&source.text) {
-                // One `match` words all notes of a protocol, so each arm has the limit.
-                let is_table = name == "text" && source.path.ends_with("view/notes.rs");
-                let length = if is_table { longest_arm(&source.text) } else { length };
-                if length > LINES_PER_FUNCTION {
-                    wrong.push(format!("{}: fn {name}, {length}", source.path.display()));
-                }
+            // One `match` words all notes of a protocol, and Clippy's limit is lifted for it.
+            if source.path.ends_with("view/notes.rs") && longest_arm(&source.text) > LINES_PER_NOTE
+            {
+                wrong.push(format!("{}: an arm of fn text", source.path.display()));
             }
             for (number, line) in source.text.lines().enumerate() {
                 let columns = line.chars().count();

@@ -152,9 +152,9 @@ fn names_waiting(player: &dyn Player, text: &str, clients: &[&NodeId]) -> bool {
     }
 }
 
-/// The claims of `text` that the final state does not bear out, and what it should have said.
-fn false_claims(player: &dyn Player, text: &str, state: EndState) -> Vec<&'static str> {
-    let (end, cluster) = (end_of(player), player.cluster());
+/// Whether the run violates an invariant, and whether `text` says so.
+fn unsafe_in_run_and_text(player: &dyn Player, text: &str) -> (bool, bool) {
+    let cluster = player.cluster();
     let is_invariant =
         |index: usize| cluster.properties[index].property.kind == PropertyKind::Safety;
     let mut violations = player.violations(Lang::En);
@@ -164,6 +164,13 @@ fn false_claims(player: &dyn Player, text: &str, state: EndState) -> Vec<&'stati
     let leads =
         |why: &str| why.contains(": ") && text.to_lowercase().starts_with(&why.to_lowercase());
     let says_unsafe = text.contains(" is violated") || violations.iter().any(|it| leads(&it.text));
+    (is_unsafe, says_unsafe)
+}
+
+/// The claims of `text` that the final state does not bear out, and what it should have said.
+fn false_claims(player: &dyn Player, text: &str, state: EndState) -> Vec<&'static str> {
+    let (end, cluster) = (end_of(player), player.cluster());
+    let (is_unsafe, says_unsafe) = unsafe_in_run_and_text(player, text);
     if is_unsafe || says_unsafe {
         return Vec::from_iter((is_unsafe != says_unsafe).then_some("violated"));
     }

@@ -26,6 +26,19 @@ pub fn fault_sentence(player: &dyn Player, event: u32) -> Option<LocalizedText> 
     Some(faults_sentence(player, &[&outcome.fault], At { event, time: outcome.at }))
 }
 
+impl Highlight {
+    /// Adds what a script says about the fault.
+    fn add_remark(&mut self, remark: LocalizedText) {
+        self.effect = remark.clone();
+        self.note = Some([self.sentences(), vec![remark.clone()]].concat());
+        self.detail = if self.detail.is_empty() {
+            LocalizedText::new(sentence_case(&remark.en), remark.zh)
+        } else {
+            localized!("{}. {}", "{}。{}", self.detail, remark)
+        };
+    }
+}
+
 impl Highlights {
     /// Adds the highlight for the fault in this event. Simultaneous faults of one kind share one
     /// highlight, at the last of their events.
@@ -55,11 +68,7 @@ impl Highlights {
             faults.push(&last.fault);
         }
 
-        let is_own = self.authored.as_ref().is_some_and(|authored| {
-            let is_known =
-                |fault| authored.iter().any(|known| known.at == last.at && known.fault == fault);
-            !faults.iter().any(|fault| is_known(Fault::clone(fault)))
-        });
+        let is_own = self.are_readers_own(&faults, last.at);
         if !is_own && let Some(since) = self.take_losses_of_broadcast(player, at.event) {
             first = since;
             let is_merged = |event: u32| {
@@ -106,17 +115,17 @@ impl Highlights {
         }
 
         if let Some(remark) = player.script().and_then(|script| script.fault_remark(at.event)) {
-            highlight.effect = remark.clone();
-            let sentences = [highlight.sentences(), vec![remark.clone()]].concat();
-            highlight.note = Some(sentences);
-            highlight.detail = if highlight.detail.is_empty() {
-                LocalizedText::new(sentence_case(&remark.en), remark.zh)
-            } else {
-                localized!("{}. {}", "{}。{}", highlight.detail, remark)
-            };
+            highlight.add_remark(remark);
         }
         let (is_benign, since) = (is_repair(&last.fault), At { event: first, ..at });
         self.list.push(Highlight { is_benign, loses_quorum, topic, since, ..highlight });
+    }
+
+    /// Whether the reader has added all these faults to an author's story.
+    fn are_readers_own(&self, faults: &[&Fault], at: Time) -> bool {
+        self.authored.as_ref().is_some_and(|authored| {
+            !authored.iter().any(|known| known.at == at && faults.contains(&&known.fault))
+        })
     }
 
     /// Removes the latest highlight if it tells of lost messages that were sent together with the

@@ -10,6 +10,7 @@ use splitbrain_sim::protocol::NodeId;
 use crate::lock::{Kind, Note};
 use crate::view::translated;
 
+#[expect(clippy::too_many_lines, reason = "one arm for each note")]
 pub fn text(kind: Kind, note: Note, from: &str) -> NoteText {
     // Redlock's random values identify a grant but order nothing, so its words have no token.
     let by_kind = |with_token: NoteText, redlock: LocalizedText| {

@@ -10,6 +10,7 @@ use crate::paxos::{Message, Note, Paxos};
 use crate::paxos_acceptor::{Adopt, Proposal};
 use crate::view::translated;
 
+#[expect(clippy::too_many_lines, reason = "one arm for each note")]
 pub fn text(paxos: &Paxos, note: &Note, context: &NoteContext<Paxos>) -> NoteText {
     let from = context.from;
     match *note {

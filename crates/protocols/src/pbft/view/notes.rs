@@ -10,6 +10,7 @@ use crate::replicated_log::ClientNote;
 use crate::replicated_log::view::notes as clients;
 use crate::view::translated;
 
+#[expect(clippy::too_many_lines, reason = "one arm for each note")]
 pub fn text(note: Note, from: &str) -> NoteText {
     match note {
         // Clients

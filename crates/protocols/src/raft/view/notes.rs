@@ -17,6 +17,7 @@ use crate::view::translated;
 
 const STICKINESS: Rule = Rule::switch("sticky", "off");
 
+#[expect(clippy::too_many_lines, reason = "one arm for each note")]
 pub fn text(raft: &Raft, note: Note, context: &NoteContext<Raft>) -> NoteText {
     let from = context.from;
     let steps_down = || localized!("steps down", "退位");

@@ -30,6 +30,7 @@ pub struct Rules {
     pub missing_votes: Option<Rule>,
 }
 
+#[expect(clippy::too_many_lines, reason = "one arm for each note")]
 pub fn text(note: &Note, rules: &Rules, naming: Naming, from: &str) -> NoteText {
     let (id, terms) = (note.transaction(), text::terms(naming));
     let fill = |template: LocalizedText| text::about(id, naming, template);
