@@ -69,7 +69,7 @@ fn run_actions(ui: &UiContext, model: &Model) -> Vec<Entry> {
         if !model.is_endless() && !is_out_of_memory(model) {
             entries.push(entry(ui, story::KEEP_RUNNING, EditMsg::KeptRunning));
         }
-        if model.story.is_changed() && run.scenario.story.directs() {
+        if model.telling.is_changed() && run.scenario.story.directs() {
             entries.push(entry(ui, story::BACK_TO_ORIGINAL, EditMsg::OriginalRestored));
         }
         entries.push(entry(ui, strings::PUT_BESIDE, Msg::DialogOpened { dialog: Dialog::Compare }));

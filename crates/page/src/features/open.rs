@@ -33,6 +33,8 @@ use crate::state::panels::{PanelState, Tab, TimelineView};
 use crate::state::playback::{Endless, PlaybackMsg, RunLength, ahead_of};
 use crate::state::script::Script;
 use crate::state::selection::{Selection, Tool};
+use crate::state::story::StoryProgress;
+use crate::state::telling::Telling;
 
 /// The scenario that a figure without a link shows.
 const FIRST: &str = "paxos.crash";
@@ -51,7 +53,7 @@ const EVENTS_PER_STEP: u32 = 256;
 /// if the payload encodes a scenario instead, or names a comparison or a sandbox.
 pub fn name(model: &mut Model, payload: &str, deferred: Deferred<DynProtocol>) -> Option<Outcome> {
     let is_full_page = model.layer() == Layer::Full && !model.options.embed;
-    let address = payload.strip_prefix('#').unwrap_or(payload);
+    let address = payload.trim_prefix('#');
 
     search::update::leave(model);
     if let Some(section) = gallery::section_of(address) {
@@ -259,12 +261,13 @@ pub fn reset_session(model: &mut Model, made: Option<Provenance>) -> Vec<Cmd> {
 /// Shows the players of a scenario in place of the present runs, playhead at `time`.
 pub fn show_sides(model: &mut Model, scenario: &ValidScenario, sides: Vec<Played>, time: Time) {
     let time = time.min(scenario.until);
-    let runs = sides.into_iter().map(|side| start(scenario, side, time)).collect();
+    let is_original = is_original(scenario);
+    let runs = sides.into_iter().map(|side| start(scenario, is_original, side, time)).collect();
     model.imported_trace = None;
     show_runs(model, runs, time);
 }
 
-/// Replaces the present runs.
+/// Replaces the present runs, and drops what was told of them.
 pub fn show_runs(model: &mut Model, runs: Vec<Run>, time: Time) {
     model.generation += 1;
     model.text.is_current = false;
@@ -277,13 +280,8 @@ pub fn show_runs(model: &mut Model, runs: Vec<Run>, time: Time) {
     model.explorer.forget_results();
     model.playback.seek_target = Some(time);
     model.runs = runs;
-    if model.is_time_sliced() {
-        // A script's run is narrated later, and may lack the nodes and properties that the old
-        // notes refer to.
-        (model.story.narration, model.story.pictures) = Default::default();
-        model.story.lit_for = None;
-    }
-    model.story.is_original = model.run().is_some_and(|run| is_original(run.edited()));
+    model.telling = Telling::default();
+    model.story.progress = StoryProgress::default();
     model.side = model.side.min(model.runs.len().saturating_sub(1));
     playback::update::take_in_progress(model);
 }
@@ -297,7 +295,12 @@ fn is_original(scenario: &Scenario) -> bool {
     })
 }
 
-fn start(whole: &ValidScenario, Played { part, mut player }: Played, time: Time) -> Run {
+fn start(
+    whole: &ValidScenario,
+    is_original: bool,
+    Played { part, mut player }: Played,
+    time: Time,
+) -> Run {
     let alone = whole.compared_with.is_empty();
     let until = whole.until;
     let cluster = Rc::new(player.cluster().clone());
@@ -312,6 +315,7 @@ fn start(whole: &ValidScenario, Played { part, mut player }: Played, time: Time)
     Run {
         source: RunSource::Scenario,
         whole: Some(whole.clone()),
+        is_original,
         scenario: if alone { whole.shared().clone() } else { Rc::new(part.scenario) },
         script_mapping: Rc::new(part.mapping),
         named_cluster: Rc::new(named_cluster(&*player)),

@@ -56,7 +56,7 @@ pub fn cluster(context: &RenderContext) -> Html {
 
 fn nodes(context: &RenderContext) -> Html {
     let RenderContext { model, run, derived, .. } = *context;
-    let told = match &model.story.pictures {
+    let told = match &model.telling.lit.pictures {
         Some((at, pictures)) if at.time == run.playhead.time => pictures.get(context.side),
         _ => None,
     };
@@ -98,7 +98,7 @@ fn graph(context: &RenderContext, picture: &Rc<Picture>, told: Option<Vec<u32>>)
     let mut view = ClusterView::new(&**player, picture, run.playhead);
     hide_in_view(&mut view, model.hidden());
 
-    let asked = if context.has_focus() { model.story.asked_event(run.playhead) } else { None };
+    let asked = if context.has_focus() { model.asked_event(run.playhead) } else { None };
     let asked = asked.and_then(|event| player.outline(event)?.node);
 
     let is_cutting = model.selection.tool == Tool::Cut && (ui.editable || model.has_test());
@@ -126,7 +126,7 @@ fn graph(context: &RenderContext, picture: &Rc<Picture>, told: Option<Vec<u32>>)
         hidden: model.hidden(),
         is_compared: model.runs.len() > 1,
         told,
-        named: model.story.named.clone(),
+        named: model.telling.lit.nodes.clone(),
         selected_node,
         selected_message,
         cutting: if is_cutting { context.loaded.editing.map(|views| views.cutting) } else { None },
@@ -196,7 +196,7 @@ fn in_proportion(context: &RenderContext, held: Option<HeldLayer>) -> Html {
     };
 
     // As in the picture, messages light up where play waits.
-    let is_at_note = model.story.pictures.is_some() && context.has_focus();
+    let is_at_note = model.telling.lit.pictures.is_some() && context.has_focus();
     let flight_us = model.playback.pace.flight_us.max(1);
     let reached = derived.violations.iter().filter(|found| found.at <= run.playhead.time);
 
@@ -212,8 +212,8 @@ fn in_proportion(context: &RenderContext, held: Option<HeldLayer>) -> Html {
         flight_us,
         first_span_us: model.has_test().then_some(TEST_FLIGHTS_IN_VIEW * flight_us),
         hides_future: model.hides_future(),
-        named: model.story.named.clone(),
-        told: is_at_note.then(|| model.story.messages.clone()),
+        named: model.telling.lit.nodes.clone(),
+        told: is_at_note.then(|| model.telling.lit.messages.clone()),
         time: run.playhead.time.min(until),
         clock: (model.playback.is_playing() || run.playhead.time > until).then_some(derived.clock),
         glide: context.gliding(|views| views.gliding_playhead),
@@ -267,7 +267,7 @@ fn editing(context: &RenderContext) -> Option<(Editing, DrawEditing)> {
 /// Returns the event of the current note, which alone has a label. All events keep theirs in a run
 /// whose labels are its author's: a script, a test or a trace.
 fn noted(RenderContext { model, run, .. }: &RenderContext) -> Option<Range<u32>> {
-    let applied = model.story.note_now().map_or(0, |note| note.moment.applied);
+    let applied = model.note_now().map_or(0, |note| note.moment.applied);
     (run.whole.is_some() && run.script().is_none()).then(|| applied.saturating_sub(1)..applied)
 }
 
@@ -287,7 +287,7 @@ fn time_scale(model: &Model) -> TimeScale {
 /// nodes, the note's messages and the causes of violations.
 fn revealed(context: &RenderContext) -> Revealed {
     let RenderContext { model, run, derived, .. } = *context;
-    let told = if context.has_focus() { &model.story.messages[..] } else { &[] };
+    let told = if context.has_focus() { &model.telling.lit.messages[..] } else { &[] };
     Revealed {
         parts: model.lanes.shown,
         pinned: model.grid_choice(run).pinned,
@@ -339,12 +339,12 @@ pub fn scrubber(context: &RenderContext) -> Html {
         time: run.playhead.time,
         glide: context.gliding(|views| views.gliding_handle),
         unit: run.cluster.unit,
-        scale: if model.layer() == Layer::Full { time_scale(model) } else { model.story.scale() },
+        scale: if model.layer() == Layer::Full { time_scale(model) } else { model.story_scale() },
         simulated: run.simulated,
         endless: model.is_endless(),
         faults: derived.marks.fault_times.clone(),
         notes: model.note_times(),
-        violations: match model.story.hides_violation {
+        violations: match model.hides_violation() {
             true => Rc::default(),
             false => derived.marks.violation_times.clone(),
         },

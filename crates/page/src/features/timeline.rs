@@ -9,9 +9,10 @@ use yew::prelude::*;
 use crate::features::pictures::lane_layer;
 use crate::features::story::note_picture::told_in_rows;
 use crate::state::lanes::LaneMsg;
+use crate::state::model::Model;
 use crate::state::options::Layer;
 use crate::state::selection::Selection;
-use crate::state::story::{StoryState, ViolationStage};
+use crate::state::story::ViolationStage;
 use crate::ui::context::RenderContext;
 use crate::ui::controls::idle_unless;
 use crate::ui::derived::timeline::Drawn;
@@ -36,12 +37,12 @@ pub fn rows(context: &RenderContext, shared: &SharedTimeline) -> Html {
         now,
         hides_future,
         whole_until: (!is_page && !hides_future).then_some(end),
-        scene_from: if is_page { scene_from(&model.story) } else { None },
+        scene_from: if is_page { scene_from(model) } else { None },
         told,
         is_playing: model.playback.is_playing(),
         lanes: lane_layer(context),
         open_folds: model.lanes.open_folds.clone(),
-        named: model.story.named.clone(),
+        named: model.telling.lit.nodes.clone(),
         highlights: highlights(context),
         steps: context.loaded.text.and_then(|text| (text.steps)(context)),
         aim,
@@ -55,16 +56,17 @@ pub fn rows(context: &RenderContext, shared: &SharedTimeline) -> Html {
 }
 
 /// The moment of the note before the one in the band, while a story is read note by note.
-fn scene_from(story: &StoryState) -> Option<Moment> {
-    let is_explained = matches!(story.violation, ViolationStage::Explained(_));
-    if !story.waits_at_notes || is_explained || story.shows_answer() {
+fn scene_from(model: &Model) -> Option<Moment> {
+    let story = &model.story;
+    let is_explained = matches!(story.progress.violation, ViolationStage::Explained(_));
+    if !story.waits_at_notes || is_explained || model.shows_answer() {
         return None;
     }
-    let shown = match story.violation {
-        ViolationStage::Shown => story.violation_stop()?,
-        _ => story.shown_note()?.moment,
+    let shown = match story.progress.violation {
+        ViolationStage::Shown => model.violation_stop()?,
+        _ => model.shown_note()?.moment,
     };
-    story.notes().iter().map(|note| note.moment).rfind(|moment| moment.time < shown.time)
+    model.telling.notes().iter().map(|note| note.moment).rfind(|moment| moment.time < shown.time)
 }
 
 /// A quiet line that says which messages the rows leave out, with a button that shows them.
@@ -105,8 +107,8 @@ fn highlights(context: &RenderContext) -> Highlights {
         return highlights;
     }
     // As in the picture, messages light up where play waits.
-    if model.story.pictures.is_some() {
-        highlights.messages.extend(model.story.messages.iter().map(|message| message.id));
+    if model.telling.lit.pictures.is_some() {
+        highlights.messages.extend(model.telling.lit.messages.iter().map(|message| message.id));
     }
     match model.selection.current {
         Selection::Event(event) => highlights.selected = Some(event),

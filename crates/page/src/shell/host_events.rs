@@ -130,13 +130,12 @@ fn add_run_events(last: &mut HostSnapshot, model: &Model, run: &Run, events: &mu
     if !is_new && !model.playback.is_playing() && !last.playing && last.applied != moment.applied {
         events.push(("step", position(moment)));
     }
-    let note =
-        if model.figure.is_at_rest() { model.story.note_at(moment) } else { model.story.note };
+    let note = if model.figure.is_at_rest() { model.note_at(moment) } else { model.story.note };
     if let Some(index) = note
         && (note != last.note || is_new)
     {
         let text =
-            model.story.notes().get(index).map_or("", |note| note.text.get(model.settings.lang));
+            model.telling.notes().get(index).map_or("", |note| note.text.get(model.settings.lang));
         let index = Json::Whole(index as u64);
         let text = Json::text(text);
         events.push(("note", Json::object(vec![("index", index), ("text", text)])));
@@ -187,7 +186,8 @@ fn position(moment: Moment) -> Json {
 /// The height in CSS pixels that suits the page when it is embedded.
 fn height(last: &mut HostSnapshot, model: &Model, drawings: Drawings) -> u32 {
     let loaded = [drawings.diagram.is_some(), drawings.lanes.is_some()];
-    let key = (model.story.told, model.settings.width, model.settings.lang, loaded);
+    let told = model.telling.is_told().then_some(model.generation);
+    let key = (told, model.settings.width, model.settings.lang, loaded);
     let lacks_drawing = model.figure_view() == View::Spacetime && drawings.diagram.is_none();
     let is_final = rest::is_told(model) && !lacks_drawing || model.is_endless();
     match model.layer() {

@@ -123,8 +123,9 @@ pub fn leaves_figure(model: &Model, press: &Press) -> bool {
         (_, Focus::Field) => true,
         _ if model.dialog.is_some() => true,
         ("PageDown", _) => {
-            let is_read = |note: usize| note + 1 == story.notes().len();
-            run.is_some() && story.notes().last().is_some_and(|last| last.moment.time > at.time)
+            let is_read = |note: usize| note + 1 == model.telling.notes().len();
+            run.is_some()
+                && model.telling.notes().last().is_some_and(|last| last.moment.time > at.time)
                 || story.waits_at_notes && !story.note.is_none_or(is_read)
         }
         ("PageUp", _) => at.time > Time::ZERO,
@@ -157,7 +158,7 @@ fn escape_key(model: &Model) -> Option<Msg> {
     } else if model.sharing.is_some() {
         Some(Msg::DialogClosed)
     } else if model.place == Place::Run
-        && matches!(model.story.violation, ViolationStage::Explained(_))
+        && matches!(model.story.progress.violation, ViolationStage::Explained(_))
     {
         Some(Msg::Story(StoryMsg::ReasonShown { step: None }))
     } else if model.selection.current != Selection::Nothing || model.ring.key.is_some() {
@@ -239,7 +240,7 @@ fn transport_key(model: &Model, press: &Press) -> Option<Msg> {
         "ArrowRight" if !slides => Some(Msg::Playback(PlaybackMsg::Stepped { events: step })),
         "ArrowLeft" if !slides => Some(Msg::Playback(PlaybackMsg::Stepped { events: -step })),
         // A violation that stopped playback may be followed by a note of its own.
-        "PageDown" if !slides && model.story.violation == ViolationStage::Shown => {
+        "PageDown" if !slides && model.story.progress.violation == ViolationStage::Shown => {
             Some(Msg::Story(StoryMsg::WentOn))
         }
         "PageDown" if !slides => Some(Msg::Playback(PlaybackMsg::NoteStepped { notes: 1 })),
@@ -254,7 +255,8 @@ fn transport_key(model: &Model, press: &Press) -> Option<Msg> {
 
 /// Whether Enter explains a violation. In a story it does so once, and then goes on.
 fn is_explanation_due(Model { story, .. }: &Model) -> bool {
-    story.violation == ViolationStage::Shown && !(story.has_seen_reasons && story.waits_at_notes)
+    story.progress.violation == ViolationStage::Shown
+        && !(story.progress.has_seen_reasons && story.waits_at_notes)
 }
 
 fn view_key(model: &Model, press: &Press) -> Option<Msg> {

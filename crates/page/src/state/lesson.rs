@@ -25,7 +25,7 @@ impl Model {
     /// The lesson that the reader is taking, if they have edited its run or its notes.
     pub fn changed_lesson(&self) -> Option<Lesson> {
         let lesson = self.lesson_taken()?;
-        let is_intact = self.story.is_original && has_story_of_gallery(self.run()?.edited());
+        let is_intact = self.is_original() && has_story_of_gallery(self.run()?.edited());
         (!is_intact).then_some(lesson)
     }
 }

@@ -1,5 +1,6 @@
 //! The model, its messages and commands: plain data that knows no view.
 
+mod band;
 pub mod comparison;
 pub mod course;
 pub(crate) mod document;
@@ -32,4 +33,5 @@ pub mod settings;
 pub mod sharing;
 pub mod story;
 pub(crate) mod story_index;
+pub mod telling;
 pub mod text_scenario;

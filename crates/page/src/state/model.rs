@@ -41,6 +41,7 @@ use crate::state::selection::SelectionState;
 use crate::state::settings::{Layout, Settings, System};
 use crate::state::sharing::{Copied, GifExport, Mode, Sharing};
 use crate::state::story::StoryState;
+use crate::state::telling::Telling;
 use crate::state::text_scenario::TextState;
 
 /// The whole state of the web page. Update functions change it, and views draw it.
@@ -50,6 +51,8 @@ pub struct Model {
     pub place: Place,
     /// One run for each side of a comparison, or else a single run. Empty while nothing is open.
     pub runs: Vec<Run>,
+    /// The notes and the answer of `runs`, which are replaced together.
+    pub telling: Telling,
     /// The index in `runs` of the focused run, to which the selection and the panels refer.
     pub side: usize,
     /// Incremented whenever the runs are replaced. Caches of derived data use it as their key.
@@ -133,6 +136,9 @@ pub struct Run {
     /// The complete scenario, with all sides of a comparison, which the user edits, links to and
     /// saves. `None` for an imported trace or the test of a real program.
     pub whole: Option<ValidScenario>,
+    /// Whether the notes were written for exactly this run, so that they can be shown before it is
+    /// narrated.
+    pub is_original: bool,
     /// The scenario of this run alone, without the other sides of a comparison.
     pub scenario: Rc<Scenario>,
     /// Which of the complete scenario's faults and requests apply to this run.
@@ -201,6 +207,7 @@ impl Model {
         Model {
             place: Place::Run,
             runs: Vec::new(),
+            telling: Telling::default(),
             side: 0,
             generation: 0,
             provenance: None,
@@ -350,7 +357,7 @@ impl Model {
     /// Pauses playback and opens the editor (the Write mode) on the scenario's text.
     pub(crate) fn show_text(&mut self) {
         self.story.waits_at_notes = false;
-        self.story.reading = None;
+        self.story.progress.reading = None;
         self.editor.shows_write = true;
         self.editor.shows_protocol = false;
         self.playback.hold();

@@ -18,7 +18,6 @@ use splitbrain_scenario::comparison::SIDES_MAX;
 use splitbrain_scenario::scenario::{Scenario, Story};
 use splitbrain_scenario::validate::ValidScenario;
 use splitbrain_scenario::writer_names::WriterNames;
-use splitbrain_sim::fault::Fault;
 use splitbrain_sim::params::Params;
 use splitbrain_sim::protocol::NodeId;
 use splitbrain_sim::time::Time;
@@ -58,6 +57,7 @@ impl Run {
         Run {
             source,
             whole: None,
+            is_original: true,
             scenario,
             script_mapping: Rc::default(),
             named_cluster: cluster.clone(),
@@ -113,12 +113,6 @@ impl Run {
     /// place of most lanes.
     pub fn shows_beliefs(&self) -> bool {
         self.shows_grid() && self.player.borrow().belief_changes().is_some()
-    }
-
-    /// Whether its faults make a node Byzantine.
-    pub fn has_byzantine(&self) -> bool {
-        let mut faults = self.scenario.faults.iter();
-        faults.any(|timed| matches!(timed.fault, Fault::Twin { .. } | Fault::Lie { .. }))
     }
 
     /// The kind of the message that a fault has hit, if it has hit one.
@@ -202,7 +196,7 @@ impl Model {
 
     /// The signs that the story leaves out, until the reader asks for them or changes the run.
     pub fn hidden(&self) -> Hidden {
-        let is_whole = self.story.shows_all || self.story.is_changed();
+        let is_whole = self.story.shows_all || self.telling.is_changed();
         match self.run() {
             Some(run) if !is_whole && self.selection.tool == Tool::Select => {
                 run.edited().story.hidden()
@@ -214,7 +208,7 @@ impl Model {
     /// Whether a story's comparison takes the room of the timeline, which shows only one side.
     pub fn has_closed_timeline(&self) -> bool {
         let story = &self.story;
-        let is_whole = story.shows_all || story.is_changed() || self.editor.shows_write;
+        let is_whole = story.shows_all || self.telling.is_changed() || self.editor.shows_write;
         let is_read =
             story.waits_at_notes && self.run().is_some_and(|run| run.edited().story.has_notes());
         (2..=SIDES_MAX).contains(&self.runs.len()) && is_read && !is_whole
@@ -231,9 +225,14 @@ impl Model {
         is_story && !has_moved && self.edits.undo.is_empty() && !self.story.is_presented
     }
 
+    /// Whether a run is open whose notes were written for it.
+    pub fn is_original(&self) -> bool {
+        self.run().is_some_and(|run| run.is_original)
+    }
+
     /// Whether the run is a story as its author wrote it.
     pub fn is_authors_run(&self) -> bool {
-        self.story.is_original && self.run().is_some_and(|run| !is_annotated(&run.scenario.story))
+        self.run().is_some_and(|run| run.is_original && !is_annotated(&run.scenario.story))
     }
 
     /// Whether the work on the runs is spread over the browser's tasks. Any event of a script may
@@ -281,7 +280,9 @@ impl Model {
     /// The view of a figure: the one that its author has asked for, or else that of its story.
     pub fn figure_view(&self) -> View {
         match self.options.view {
-            View::Auto if self.story.is_told_by_timeline && self.layer() != Layer::Full => {
+            View::Auto
+                if self.telling.facts().is_told_by_timeline && self.layer() != Layer::Full =>
+            {
                 View::Spacetime
             }
             View::Auto | View::Table if self.is_diagram() => View::Spacetime,
@@ -320,24 +321,23 @@ impl Model {
     /// The end of the run as shown. A story ends where its narration does, or at the playhead if
     /// that is later.
     pub fn end_of(&self, run: &Run) -> Time {
-        let is_told = self.story.waits_at_notes && self.story.told == Some(self.generation);
-        let end = self.story.schedule.end.max(run.playhead.time);
+        let is_told = self.story.waits_at_notes && self.telling.is_told();
+        let end = self.telling.told.schedule.end.max(run.playhead.time);
         if is_told && !self.is_endless() { end } else { run.until() }
     }
 
     /// Whether the scenario was edited, but its only run does not differ from the author's.
     pub fn is_edit_without_effect(&self) -> bool {
-        let story = &self.story;
-        let is_edited = !story.is_original && !self.is_endless() && self.runs.len() == 1;
-        story.told == Some(self.generation) && is_edited && !story.is_changed()
+        let is_edited = !self.is_original() && !self.is_endless() && self.runs.len() == 1;
+        self.telling.is_told() && is_edited && !self.telling.is_changed()
     }
 
     /// The times of the notes that the page or the figure shows.
     pub fn note_times(&self) -> Rc<Vec<Time>> {
         if self.layer() != Layer::Full {
-            return Rc::new(figure_notes::times(&self.story.narration));
+            return Rc::new(figure_notes::times(&self.telling.told.narration));
         }
-        Rc::new(self.story.notes().iter().map(|note| note.moment.time).collect())
+        Rc::new(self.telling.notes().iter().map(|note| note.moment.time).collect())
     }
 
     /// The side of a comparison that is in view where there is room for only one.
@@ -348,16 +348,19 @@ impl Model {
     /// Whether the story has no further notes: its last one is shown, or it is over.
     pub fn is_at_last_note(&self) -> bool {
         let story = &self.story;
-        let is_last = story.note.is_some_and(|note| note + 1 == story.notes().len());
-        let is_authors_last = is_last && self.has_notes() && !story.is_changed();
-        self.is_story_over() || is_authors_last || story.is_at_ending()
+        let is_last = story.note.is_some_and(|note| note + 1 == self.telling.notes().len());
+        let is_authors_last = is_last && self.has_notes() && !self.telling.is_changed();
+        self.is_story_over() || is_authors_last || self.is_at_ending()
     }
 
     /// Whether the playhead has reached the end of the story's narration.
     pub fn is_story_over(&self) -> bool {
         let story = &self.story;
-        let is_last = story.note.is_none_or(|note| note + 1 >= story.notes().len());
+        let is_last = story.note.is_none_or(|note| note + 1 >= self.telling.notes().len());
         let at = self.run().map(|run| run.playhead.time).unwrap_or_default();
-        story.told.is_some() && !self.is_endless() && is_last && at >= story.schedule.end
+        self.telling.is_told()
+            && !self.is_endless()
+            && is_last
+            && at >= self.telling.told.schedule.end
     }
 }

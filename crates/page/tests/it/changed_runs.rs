@@ -42,13 +42,13 @@ fn opened(payload: &str) -> Model {
     let mut model = Model::new(Options::default(), Lang::En, Theme::Auto, System::default());
     send(&mut model, Msg::LinkArrived { payload: payload.to_string() });
     send(&mut model, Msg::Story(StoryMsg::PacePicked { pace: WAITING }));
-    assert_eq!(model.story.told, Some(model.generation), "{payload}");
+    assert!(model.telling.is_told(), "{payload}");
     model
 }
 
 /// All notes in both languages.
 fn told(model: &Model) -> String {
-    let notes = model.story.notes().iter();
+    let notes = model.telling.notes().iter();
     let notes: Vec<_> = notes.map(|note| format!("{} {}", note.text.en, note.text.zh)).collect();
     notes.join("\n")
 }
@@ -56,7 +56,7 @@ fn told(model: &Model) -> String {
 /// Whether a client asks or is answered after the last note, or the goal is reached only then.
 fn ends_early(model: &Model) -> bool {
     let player = model.run().expect("a run").player.borrow();
-    let last = model.story.notes().last().expect("a note").moment;
+    let last = model.telling.notes().last().expect("a note").moment;
     let end = Moment { applied: player.event_count(), time: player.progress().simulated };
     let is_reached = |at| {
         player.properties(at, Lang::En).iter().any(|one| {
@@ -68,14 +68,14 @@ fn ends_early(model: &Model) -> bool {
     later.any(|event| {
         let answers = event.details.iter().any(|line| line.starts_with("answers "));
         answers || event.kind == EventCategory::Request
-    }) || model.story.narration.violation.is_none() && is_reached(last) != is_reached(end)
+    }) || model.telling.told.narration.violation.is_none() && is_reached(last) != is_reached(end)
 }
 
 #[test]
 fn the_closing_note_of_a_comparison_waits_for_every_side() {
     let mut model = opened("backup.partition");
     send(&mut model, Msg::Edit(EditMsg::ExperimentMade));
-    let closed = model.story.notes().last().expect("a note").moment.time;
+    let closed = model.telling.notes().last().expect("a note").moment.time;
     for side in &model.runs {
         let player = side.player.borrow();
         let mut answers =
@@ -87,7 +87,7 @@ fn the_closing_note_of_a_comparison_waits_for_every_side() {
 #[test]
 fn an_authors_note_in_a_comparison_waits_for_what_it_tells_of_another_side() {
     let model = opened("register.cap");
-    let last = model.story.notes().last().expect("a note").moment.time;
+    let last = model.telling.notes().last().expect("a note").moment.time;
     let second = model.runs[1].player.borrow();
     let read = second.clients().lanes().operations.last().and_then(|one| one.answered());
     assert!(read.is_some_and(|at| at.time <= last), "{read:?} after {last}");
@@ -111,7 +111,7 @@ fn a_round_in_vain_is_told_once_and_what_the_rule_would_do_is_no_fact() {
     let model = opened(STALLED_PAXOS);
     let told = told(&model);
     assert!(told.matches("P1 times out").count() == 1 && !told.contains("And so on"), "{told}");
-    let reason = &model.story.narration.violation.as_ref().expect("a stall").reason.en;
+    let reason = &model.telling.told.narration.violation.as_ref().expect("a stall").reason.en;
     assert!(reason.contains("set to “a majority”, “blue” is chosen"), "{reason}");
 }
 
@@ -126,15 +126,15 @@ fn the_authors_summary_is_printed_only_with_the_authors_run() {
 #[test]
 fn going_on_steps_through_the_explanation_and_back_to_what_broke() {
     let mut model = opened("paxos.crash?adopt=ignore");
-    let steps = model.story.narration.violation.as_ref().expect("a violation").steps.len();
+    let steps = model.telling.told.narration.violation.as_ref().expect("a violation").steps.len();
     for msg in [Msg::Story(StoryMsg::WentOn), Msg::Playback(PlaybackMsg::NoteStepped { notes: 1 })]
     {
         send(&mut model, Msg::Story(StoryMsg::ReasonShown { step: Some(0) }));
         for step in 0..steps {
-            assert_eq!(model.story.violation, ViolationStage::Explained(step));
+            assert_eq!(model.story.progress.violation, ViolationStage::Explained(step));
             send(&mut model, msg.clone());
         }
-        assert_eq!(model.story.violation, ViolationStage::Shown);
+        assert_eq!(model.story.progress.violation, ViolationStage::Shown);
     }
 }
 
@@ -157,12 +157,12 @@ fn the_note_that_is_being_typed_is_shared_and_presented() {
 fn the_list_of_notes_hides_what_comes_and_has_the_violation() {
     let mut model = opened(STALLED_LOCK);
     send(&mut model, Msg::Playback(PlaybackMsg::NoteStepped { notes: 1 }));
-    assert_eq!(lines(&model.story).len(), 1);
+    assert_eq!(lines(&model).len(), 1);
     send(&mut model, Msg::Story(StoryMsg::ReasonShown { step: None }));
-    assert_eq!(lines(&model.story).last().map(|line| line.note), Some(None));
+    assert_eq!(lines(&model).last().map(|line| line.note), Some(None));
     send(&mut model, Msg::Playback(PlaybackMsg::WentHome));
     send(&mut model, Msg::Story(StoryMsg::FutureShown { shown: true }));
-    assert_eq!(lines(&model.story).len(), model.story.notes().len() + 1);
+    assert_eq!(lines(&model).len(), model.telling.notes().len() + 1);
 }
 
 #[test]
@@ -170,9 +170,9 @@ fn a_message_that_was_sent_again_is_pointed_out_once() {
     for payload in [STALLED_LOCK, "paxos.all"] {
         let mut model = opened(payload);
         send(&mut model, Msg::Story(StoryMsg::ReasonShown { step: None }));
-        let kind = model.story.messages[0].kind;
+        let kind = model.telling.lit.messages[0].kind;
         send(&mut model, Msg::Story(StoryMsg::Pointed { at: Some(Named::Message(kind)) }));
-        let (_, pictures) = model.story.pictures.as_ref().expect("named messages");
+        let (_, pictures) = model.telling.lit.pictures.as_ref().expect("named messages");
         let kept = pictures[0].flying.iter().filter(|message| message.delivered);
         let mut arrows: Vec<_> = kept.map(|one| (one.from, one.to, one.kind)).collect();
         arrows.sort_unstable();
@@ -191,7 +191,7 @@ fn the_new_leader_is_told_with_its_votes_and_the_readers_fault() {
     assert!(told.contains(" is the new leader. It won term 2, "), "{told}");
     assert!(told.contains("S2 gets its 2 votes from itself and S3"), "{told}");
     assert!(told.contains(" ms after you crashed S1."), "{told}");
-    let summary = model.story.highlights.summary(u32::MAX);
+    let summary = model.telling.told.highlights.summary(u32::MAX);
     assert!(summary.len() == 6 && summary.is_sorted_by_key(|one| one.at), "{summary:?}");
     assert!(summary.iter().any(|one| one.title.en.ends_with("is elected for term 2")));
 }
@@ -206,7 +206,7 @@ fn played(model: &mut Model) -> (Vec<f64>, Vec<(Option<usize>, Moment)>) {
         if !model.playback.is_playing() {
             break;
         }
-        if model.story.note != before && model.story.note_now().is_some_and(|it| !it.by_author) {
+        if model.story.note != before && model.note_now().is_some_and(|it| !it.by_author) {
             changes.push(now_ms);
         }
         frames.push((model.story.note, model.run().expect("a run").playhead));
@@ -223,7 +223,7 @@ fn the_run_slows_down_so_that_each_generated_note_can_be_read() {
         assert!(changes.len() > 2, "{pace:?}: {changes:?}");
         let least_ms = if pace == WAITING { 4_000.0 } else { 1_000.0 };
         assert!(changes.windows(2).all(|pair| pair[1] - pair[0] >= least_ms), "{changes:?}");
-        let crash = model.story.notes().iter().position(|note| !note.by_author);
+        let crash = model.telling.notes().iter().position(|note| !note.by_author);
         let mut under_it = frames.iter().filter(|(note, _)| *note == crash).map(|(_, at)| at.time);
         assert!(under_it.next() < under_it.nth(5), "{pace:?}");
     }
@@ -233,17 +233,20 @@ fn the_run_slows_down_so_that_each_generated_note_can_be_read() {
 fn a_rule_that_is_kept_in_another_way_is_not_off() {
     let mut model = opened("backup.redis");
     send(&mut model, Msg::Edit(EditMsg::ExperimentMade));
-    assert_eq!(model.story.tag.en, "Your run");
-    assert_eq!(opened("backup.first?ack=1").story.tag.en, "Your run: 1 rule off");
+    assert_eq!(model.telling.tag().expect("a tag").en, "Your run");
+    assert_eq!(
+        opened("backup.first?ack=1").telling.tag().expect("a tag").en,
+        "Your run: 1 rule off"
+    );
 }
 
 #[test]
 fn the_authors_note_on_a_violation_stands_at_the_same_stop() {
     for payload in ["lock.fencing", "raft.overwrite"] {
         let model = opened(payload);
-        let violation = model.story.narration.violation.as_ref().expect("a violation");
+        let violation = model.telling.told.narration.violation.as_ref().expect("a violation");
         assert!(
-            model.story.notes().iter().any(|note| note.moment == violation.moment),
+            model.telling.notes().iter().any(|note| note.moment == violation.moment),
             "{payload}"
         );
     }
@@ -260,8 +263,8 @@ mod thorough {
             let mut model = opened(entry.id);
             send(&mut model, Msg::Edit(EditMsg::ExperimentMade));
             let is_closed =
-                model.story.narration.violation.is_none() || !entry.answer.en.is_empty();
-            model.story.is_changed() && is_closed && ends_early(&model)
+                model.telling.told.narration.violation.is_none() || !entry.answer.en.is_empty();
+            model.telling.is_changed() && is_closed && ends_early(&model)
         });
         assert_eq!(early.map(|entry| entry.id).collect::<Vec<_>>(), [""; 0]);
     }

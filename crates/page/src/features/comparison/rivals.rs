@@ -38,7 +38,7 @@ pub fn button(context: &RenderContext) -> Html {
     let RenderContext { ui, model, run, .. } = *context;
     let rival = RIVALS.iter().find(|(id, _)| *id == run.scenario.protocol).map(|(_, id)| *id);
     let has_rivals = rival.is_some() || run.whole.as_ref().is_some_and(|it| it.info().has_clients);
-    let is_due = model.story.shows_answer() && model.runs.len() == 1;
+    let is_due = model.shows_answer() && model.runs.len() == 1;
     if !(ui.editable && has_rivals && is_due) || run.scenario.faults.is_empty() {
         return Html::default();
     }

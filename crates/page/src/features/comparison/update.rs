@@ -62,7 +62,7 @@ fn add_side(model: &mut Model, protocol: &str) -> Vec<Cmd> {
     let (Some(info), Some(run)) = (info, model.run()) else { return Vec::new() };
     let like = Variant { protocol: run.scenario.protocol, params: run.scenario.params.clone() };
     let side = comparison::similar_side(&like, info, &protocols);
-    let was_at_ending = model.story.shows_answer();
+    let was_at_ending = model.shows_answer();
     let edit = Edit::played(|scenario| scenario.compared_with.push(side));
     let Ok(cmds) = apply_edit(model, Edit { resume: Resume::No, ..edit }) else {
         return Vec::new();

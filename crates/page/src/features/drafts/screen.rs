@@ -25,9 +25,9 @@ pub struct Screen {
 impl Screen {
     pub fn of(model: &Model) -> Screen {
         // The playhead alone leads to the first note of its moment, and not to an ending after it.
-        let shares_moment = matches!(model.story.notes(), [.., a, b] if a.moment == b.moment);
+        let shares_moment = matches!(model.telling.notes(), [.., a, b] if a.moment == b.moment);
         let mode = model.own_mode();
-        let is_at_ending = shares_moment && model.sharing.is_none() && model.story.shows_answer();
+        let is_at_ending = shares_moment && model.sharing.is_none() && model.shows_answer();
         Screen {
             side: model.side,
             is_held: mode.is_held,
@@ -56,9 +56,10 @@ impl Screen {
         let story = &mut model.story;
         story.waits_at_notes = self.waits_at_notes;
         story.is_bare = self.is_bare;
-        story.question = self
-            .is_question
-            .then(|| Question { first_answer: story.answer.clone(), ..Question::default() });
+        story.question = self.is_question.then(|| Question {
+            first_answer: model.telling.answer().cloned(),
+            ..Question::default()
+        });
         story.answer_stage = if self.is_at_answer {
             AnswerStage::Shown(model.generation, playhead)
         } else {

@@ -232,7 +232,7 @@ fn restore(model: &mut Model, item: &Item, draft: Decoded, playhead: Moment) -> 
     model.restore(steps::document_of(&work, open.scenario, notes_of));
     model.edits = edits;
     // The link may have been narrated already, as a run that is no sandbox and has no edits.
-    model.story.told = None;
+    model.telling.outdate();
 
     if let Some(screen) = work.screen {
         // The link's hash is that of the run before it grows any further.

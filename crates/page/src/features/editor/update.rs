@@ -121,7 +121,7 @@ fn update_script(model: &mut Model, msg: EditorMsg) -> Vec<Cmd> {
         },
         EditorMsg::SearchAsked => {
             // The latest keystrokes may still be waiting for the debounce.
-            let mut cmds = draft.map_or_else(Vec::new, |draft| run_draft(model, scripts, &draft));
+            let mut cmds = draft.map_or_default(|draft| run_draft(model, scripts, &draft));
             let is_wrong = |draft: &Draft| draft.has_error() && draft.running == running;
             if !model.editor.draft.as_deref().is_some_and(is_wrong) {
                 cmds.extend(search(model, scripts));
@@ -146,7 +146,7 @@ fn rerun(model: &mut Model, scripts: &Scripts) -> Vec<Cmd> {
         return update(model, EditorMsg::SearchAsked);
     }
     let draft = model.editor.draft.clone();
-    draft.map_or_else(Vec::new, |draft| run_draft(model, scripts, &draft))
+    draft.map_or_default(|draft| run_draft(model, scripts, &draft))
 }
 
 /// The length in bytes of the script's hidden suffix, which the editor does not show.

@@ -1,4 +1,4 @@
-//! The one way to edit: [`apply_edit`] makes a new scenario and runs it, keeping the playhead's time.
+//! The one way to edit: [`apply_edit`] makes a new scenario and runs it, at the playhead's time.
 
 use splitbrain_catalog as catalog;
 use splitbrain_presentation::player::LocalizedText;

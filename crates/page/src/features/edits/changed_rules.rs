@@ -50,10 +50,10 @@ pub fn line(context: &RenderContext) -> Html {
         return Html::default();
     }
 
-    let story = &model.story;
+    let telling = &model.telling;
     let mut offered = Vec::new();
     if ui.editable && model.has_notes() && model.is_at_last_note() && side == 0 {
-        offered.extend(story.switched.iter().copied().chain(story.facts.lesson.rule));
+        offered.extend(telling.switched().iter().copied().chain(telling.facts().lesson.rule));
     }
     let generation = model.generation;
     memo(draw, RulesProps { ui: ui.clone(), run: run.clone(), generation, side, offered })

@@ -113,7 +113,7 @@ fn with_params<'a>(
 /// Returns the restart point just before the broken rule first matters, or the start if that is
 /// unknown.
 fn before_rule(model: &Model) -> Restart {
-    let violation = model.story.narration.violation.as_ref();
+    let violation = model.telling.told.narration.violation.as_ref();
     let missed = violation.and_then(|violation| violation.rule_step());
     Restart::At(missed.map_or(0, |step| step.moment.applied.saturating_sub(1)))
 }

@@ -1,6 +1,7 @@
 //! Replaces the open runs with those of another version of their scenario.
 
 use splitbrain_catalog as catalog;
+use splitbrain_scenario::scenario::Scenario;
 use splitbrain_scenario::validate::ValidScenario;
 use splitbrain_sim::time::Time;
 
@@ -9,10 +10,11 @@ use crate::features::gallery::demo;
 use crate::features::notices::problems;
 use crate::features::{open, playback};
 use crate::state::edits::Edited;
-use crate::state::model::{Model, Place};
+use crate::state::model::{Model, Place, Run};
 use crate::state::msg::Cmd;
 use crate::state::playback::RunLength;
 use crate::state::selection::Selection;
+use crate::state::telling::{Interim, Telling};
 
 /// Replaces the runs with those of `scenario`, with the playhead at `time`.
 pub(super) fn replace_runs(
@@ -33,7 +35,9 @@ pub(super) fn replace_runs(
     if std::mem::replace(&mut model.playback.length, length).is_full {
         model.notices.banner = None;
     }
+    let interim = interim(model, scenario);
     open::show_sides(model, scenario, sides, time);
+    model.telling = Telling::after_edit(interim);
 
     // A selected node stays selected. Events and messages don't, because an edit renumbers them.
     let nodes = model.run().map_or(0, |run| run.cluster.nodes.len());
@@ -47,6 +51,19 @@ pub(super) fn replace_runs(
         if model.place == Place::Run { vec![Cmd::ShowLink] } else { demo::follow_edit(model) };
     cmds.push(Cmd::FollowEdit);
     Ok(cmds)
+}
+
+/// What stays in view until the runs of `scenario` are narrated. The answer does if only words have
+/// changed, as while its author types in Share.
+fn interim(model: &Model, scenario: &ValidScenario) -> Interim {
+    let mut interim = model.telling.interim();
+    let is_same_run = model.run().map(Run::edited).is_some_and(|old| {
+        Scenario { story: old.story.clone(), ..scenario.to_scenario() } == **old
+    });
+    if !is_same_run {
+        interim.answer = None;
+    }
+    interim
 }
 
 /// Replaces the run with what its amended text gives, as part of the edit that was just made.

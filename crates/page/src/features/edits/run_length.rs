@@ -37,7 +37,7 @@ pub fn follow(model: &mut Model) -> Vec<Cmd> {
             player.advance(events_left);
             events_left = events_left.saturating_sub(player.event_count() - run.events);
         }
-        model.story.told = None;
+        model.telling.outdate();
         is_longer = true;
         playback::update::take_in_progress(model);
     }

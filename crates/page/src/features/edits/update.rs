@@ -96,7 +96,7 @@ fn keep_running(model: &mut Model) -> Edited {
         apply_edit(model, Edit { text: InText::AmendAtFixedTimes, ..Edit::plain(lengthen) });
 
     model.playback.length.endless.get_or_insert(Endless::KeptRunning);
-    model.story.reading = None;
+    model.story.progress.reading = None;
     model.story.settling_ms = 0.0;
     playback::update::update(model, PlaybackMsg::Played);
     edited

@@ -49,7 +49,7 @@ impl LastCaption {
         let story = &model.story;
         let key = Some(Key {
             generation: model.generation,
-            narration: &raw const *story.narration,
+            narration: &raw const model.telling.told.narration,
             lang: model.settings.lang,
             activity: Activity::of(model),
             applied: run.playhead.applied,
@@ -72,7 +72,7 @@ impl LastCaption {
 fn caption(model: &Model, run: &Run) -> Caption {
     let story = &model.story;
     let (note, text) = if model.layer() == Layer::Full {
-        let text = story.shown_note().map_or("", |note| note.text.get(model.settings.lang));
+        let text = model.shown_note().map_or_default(|note| note.text.get(model.settings.lang));
         (story.shown(), text.to_string())
     } else {
         let source = Source::new(model);
@@ -80,7 +80,7 @@ fn caption(model: &Model, run: &Run) -> Caption {
         (note_in_figure(model, run), frame.note)
     };
 
-    let notes = story.notes();
+    let notes = model.telling.notes();
     let note = if text.is_empty() { None } else { note };
     let written = note.filter(|note| notes.get(*note).is_some_and(|note| note.by_author));
     let index = written.map(|note| notes[..note].iter().filter(|it| it.by_author).count());
@@ -89,7 +89,7 @@ fn caption(model: &Model, run: &Run) -> Caption {
 
 /// The index of the note that a figure shows, among all of the narration.
 fn note_in_figure(model: &Model, run: &Run) -> Option<usize> {
-    let narration = &model.story.narration;
+    let narration = &model.telling.told.narration;
     let leading = match (Activity::of(model), next_stop(model, run.playhead.time)) {
         (Activity::OnWay, Some(stop)) => figure_notes::leading_note(narration, stop),
         _ => None,

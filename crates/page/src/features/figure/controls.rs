@@ -38,7 +38,7 @@ impl Controls {
     pub fn new(context: &RenderContext) -> Controls {
         let RenderContext { ui, model, run, derived, callbacks, .. } = *context;
         // An edit makes a run as long as it takes to prove that nothing more happens.
-        let last_note = if model.is_users_run() { model.story.notes().last() } else { None };
+        let last_note = if model.is_users_run() { model.telling.notes().last() } else { None };
         let told = last_note.map_or(run.until(), |note| note.moment.time);
         let props = yew::props!(ScrubberProps {
             surface: ui.surface.clone(),

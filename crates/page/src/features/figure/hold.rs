@@ -32,8 +32,8 @@ pub(super) fn hold_ms(model: &Model, now: Time) -> f64 {
     }
 
     let Some(run) = model.run() else { return 0.0 };
-    let (narration, pace) = (&model.story.narration, &model.playback.pace);
-    let stops = &model.story.figure_stops;
+    let (narration, pace) = (&model.telling.told.narration, &model.playback.pace);
+    let stops = &model.telling.cues.figure_stops;
     let needed = if stops.contains(&now) {
         let note = figure_notes::note_at(
             narration,
@@ -62,19 +62,19 @@ pub(super) fn hold_ms(model: &Model, now: Time) -> f64 {
 }
 
 pub(super) fn next_stop(model: &Model, now: Time) -> Option<Time> {
-    model.story.figure_stops.iter().copied().find(|time| *time > now)
+    model.telling.cues.figure_stops.iter().copied().find(|time| *time > now)
 }
 
 /// The moments at which the figure waits at a time.
 pub(super) fn stop_moments(model: &Model, time: Time) -> Vec<Moment> {
     let Some(run) = model.run() else { return Vec::new() };
-    figure_notes::moments_at(&model.story.narration, &**run.player.borrow(), time)
+    figure_notes::moments_at(&model.telling.told.narration, &**run.player.borrow(), time)
 }
 
 /// The stop after the playhead, if that is at a note with further steps and notes in its instant.
 pub(super) fn next_stop_in_instant(model: &Model) -> Option<Moment> {
     let now = model.run()?.playhead;
-    if !model.story.figure_stops.contains(&now.time) {
+    if !model.telling.cues.figure_stops.contains(&now.time) {
         return None;
     }
     stop_moments(model, now.time).into_iter().skip_while(|stop| *stop < now).nth(1)

@@ -10,9 +10,8 @@ use crate::state::model::{Model, Run};
 
 /// Whether nothing more will be told of the run, so that the figure's image and height are final.
 pub fn is_told(model: &Model) -> bool {
-    let awaits_explanation = model.story.is_unexplained && model.needs_explanation();
-    model.story.told == Some(model.generation) && !awaits_explanation
-        || model.notices.failed_download.is_some()
+    let awaits_explanation = model.telling.is_unexplained && model.needs_explanation();
+    model.telling.is_told() && !awaits_explanation || model.notices.failed_download.is_some()
 }
 
 /// Moves the playhead to the image once that is known, and notices when the reader moves it on.

@@ -5,8 +5,8 @@ use std::rc::Rc;
 use splitbrain_base::lang::Lang;
 use splitbrain_draw::figure::Drawings;
 use splitbrain_draw::figure::player::Frame;
-use splitbrain_narration::Narration;
 use splitbrain_narration::answer::Answer;
+use splitbrain_narration::story::telling::Told;
 use splitbrain_presentation::player::Moment;
 use splitbrain_render::display::DisplayOptions;
 use splitbrain_render::player::{Playing, Side};
@@ -34,7 +34,7 @@ impl Activity {
     pub(super) fn of(model: &Model) -> Activity {
         if model.figure.is_at_rest() {
             Activity::AtImage
-        } else if model.story.approach.is_some() {
+        } else if model.story.progress.approach.is_some() {
             Activity::OnWay
         } else if !model.figure.is_touched && model.edits.undo.is_empty() {
             Activity::AtStart
@@ -47,7 +47,7 @@ impl Activity {
 pub struct Source {
     /// At least one.
     pub runs: Vec<Run>,
-    pub narration: Rc<Narration>,
+    pub told: Rc<Told>,
     stops: Rc<Vec<Time>>,
     answer: Option<Rc<Answer>>,
     pub lang: Lang,
@@ -74,12 +74,11 @@ impl Source {
             hides_properties: model.options.hides("properties"),
             hides_title: model.options.hides("title"),
         };
-        let (runs, narration) = (model.runs.clone(), model.story.narration.clone());
         Source {
-            runs,
-            narration,
-            stops: model.story.figure_stops.clone(),
-            answer: model.story.answer.clone(),
+            runs: model.runs.clone(),
+            told: model.telling.told.clone(),
+            stops: model.telling.cues.figure_stops.clone(),
+            answer: model.telling.answer().cloned(),
             lang: model.settings.lang,
             activity: Activity::of(model),
             asking: asking(model),
@@ -102,7 +101,7 @@ impl Source {
 
     /// Borrows the players for as long as `with` takes.
     pub fn playing<T>(&self, with: impl FnOnce(&Playing) -> T) -> T {
-        let Source { runs, narration, answer, lang, display, .. } = self;
+        let Source { runs, told, answer, lang, display, .. } = self;
         let players: Vec<_> = runs.iter().map(|run| run.player.borrow()).collect();
         let sides = runs.iter().zip(&players).map(|(run, player)| Side {
             player: &***player,
@@ -113,7 +112,7 @@ impl Source {
         let answer = answer.as_deref();
         with(&Playing {
             sides: sides.collect(),
-            narration,
+            narration: &told.narration,
             answer,
             summary,
             end,
@@ -127,7 +126,7 @@ fn asking(model: &Model) -> Option<String> {
     let (offered, lang) = (prediction::offered(model)?, model.settings.lang);
     Some(match prediction::picked(model, offered.note) {
         Some(choice) => offered.prediction.choices[choice].feedback(lang),
-        None => model.run()?.named(&model.story.note_now()?.text, lang),
+        None => model.run()?.named(&model.note_now()?.text, lang),
     })
 }
 
@@ -153,7 +152,7 @@ impl EmbeddedRun {
             source: Source::new(model),
             drawings,
             generation: model.generation,
-            is_told: model.story.told == Some(model.generation),
+            is_told: model.telling.is_told(),
             is_endless: model.is_endless(),
         }
     }

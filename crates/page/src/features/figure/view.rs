@@ -148,7 +148,8 @@ impl SceneKey {
         let FigureProps { ref source, ref sides, generation, side, drawings, .. } = *props;
         let now = source.runs[0].playhead.time;
         let events = source.runs.iter().map(|run| run.playhead.applied).sum();
-        let notes = source.narration.notes.iter().filter(|note| note.moment.time <= now).count();
+        let notes =
+            source.told.narration.notes.iter().filter(|note| note.moment.time <= now).count();
         let rows = sides.iter().filter(|side| side.row.is_some()).count();
         SceneKey {
             size,
@@ -157,7 +158,7 @@ impl SceneKey {
             asking: source.asking.clone(),
             generation,
             side,
-            narration: Rc::as_ptr(&source.narration),
+            narration: &raw const source.told.narration,
             until: source.runs[0].until(),
             passed: (events, notes),
             time: (sides.len() > SIDES_MAX).then_some(now),

@@ -126,9 +126,13 @@ fn captions(context: &RenderContext) -> Html {
 fn note(context: &RenderContext) -> Html {
     let RenderContext { ui, model, .. } = *context;
     let story = &model.story;
-    let violation = if story.is_at_violation() { story.narration.violation.as_ref() } else { None };
+    let violation = if story.is_at_violation() {
+        model.telling.told.narration.violation.as_ref()
+    } else {
+        None
+    };
     let text = violation.map(|violation| &violation.headline);
-    let text = text.or(story.note_now().map(|note| &note.text));
+    let text = text.or(model.note_now().map(|note| &note.text));
     html! {
         <>
             <div class="demo-caption">

@@ -59,7 +59,7 @@ pub fn drawing(context: &RenderContext, picture: &Rc<Picture>, paint: grid::Pain
             _ => None,
         },
         pointed,
-        named: model.story.named.iter().copied().filter(exists).collect(),
+        named: model.telling.lit.nodes.iter().copied().filter(exists).collect(),
         aim,
         still: model.reduced_motion(),
         on_node: callbacks.on_node.clone(),

@@ -39,7 +39,7 @@ pub fn icon(check: Check) -> Html {
 
 /// The index of the property that the story is about.
 pub fn of_story(context: &RenderContext) -> Option<usize> {
-    context.run.cluster.index_of(context.model.story.facts.lesson.property?)
+    context.run.cluster.index_of(context.model.telling.facts().lesson.property?)
 }
 
 /// A property that is violated at the playhead, the story's own before any other.

@@ -13,20 +13,20 @@ pub fn follow(model: &mut Model) {
     let now = run.playhead.time;
     let key = PaceKey {
         generation: model.generation,
-        is_told: model.story.told == Some(model.generation),
+        is_told: model.telling.is_told(),
         is_endless: model.is_endless(),
         extent: if model.finished() { run.until().us() } else { (run.events | 1).ilog2().into() },
     };
     let (from, to) = model.playback.pace.serves;
     let is_served = (from..=to).contains(&now);
     // A growing run keeps its pace until its new part has been narrated.
-    let is_growing = model.story.highlights_of == Some(model.generation) && !key.is_told;
+    let is_growing = model.telling.was_told() && !key.is_told;
     if is_served && (is_growing || model.playback.paced_for == Some(key)) {
         return;
     }
     let has_notes = key.is_told || is_growing;
-    let cues =
-        if has_notes { cues(&model.story.narration, &model.story.highlights) } else { Vec::new() };
+    let told = &model.telling.told;
+    let cues = if has_notes { cues(&told.narration, &told.highlights) } else { Vec::new() };
     let players: Vec<_> = model.runs.iter().map(|side| side.player.borrow()).collect();
     let sides: Vec<&dyn Player> = players.iter().map(|player| &***player).collect();
     let pace = Pace::new(&sides, &cues, now, key.is_endless);

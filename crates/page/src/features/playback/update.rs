@@ -116,12 +116,13 @@ fn next_note(model: &Model, now: Time) -> Option<Time> {
 /// The time of the ending, if playback is to rest there because only the aftermath of faults
 /// follows. A figure plays to its end, for which its host page may wait.
 fn ending_ahead(model: &Model, now: Time) -> Option<Time> {
-    let (story, run) = (&model.story, model.run()?);
-    let ending = story.notes().last()?.moment;
-    let has_aftermath =
-        story.has_ending_note && story.rerun().is_some() && ending.applied < run.events;
+    let run = model.run()?;
+    let ending = model.telling.notes().last()?.moment;
+    let has_aftermath = model.telling.told.has_ending_note
+        && model.telling.rerun().is_some()
+        && ending.applied < run.events;
     let plays_on = model.is_endless() || model.options.looped || model.options.embed;
-    let is_told = story.told == Some(model.generation);
+    let is_told = model.telling.is_told();
     (is_told && has_aftermath && !plays_on && ending.time > now).then_some(ending.time)
 }
 
@@ -307,12 +308,12 @@ fn move_to(model: &mut Model, moment: Moment) {
 /// Announces the playhead's time and the last event to screen readers, in the words of its
 /// highlight if it has one.
 pub fn announce(model: &mut Model) {
-    let (story, lang) = (&model.story, model.settings.lang);
+    let lang = model.settings.lang;
     let Some(run) = model.run() else { return };
-    let highlight =
-        story.highlights.all().iter().find(|it| it.at.event + 1 == run.playhead.applied);
+    let highlights = model.telling.told.highlights.all();
+    let highlight = highlights.iter().find(|it| it.at.event + 1 == run.playhead.applied);
     model.notices.announcement = match highlight {
-        Some(it) if story.highlights_of == Some(model.generation) => {
+        Some(it) if model.telling.was_told() => {
             format!("{} ms. {}", it.at.time, run.named(&it.title, lang))
         }
         _ => last_step(run, lang),

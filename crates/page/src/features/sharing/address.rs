@@ -53,7 +53,7 @@ fn start_of_link(model: &Model) -> Option<Start> {
     let is_default = if story.question.is_some() {
         // Without a moment, a text that has no words for a reader opens in Write.
         let opens_in_write = model.text.is_written() && !has_senders_story(run.edited());
-        let has_violation = story.answer.as_ref().is_none_or(|it| it.violation.is_some());
+        let has_violation = model.telling.answer().is_none_or(|it| it.violation.is_some());
         run.playhead == run.moment(run.until()) && !has_violation && !opens_in_write
     } else {
         run.playhead.time == Time::ZERO && !run.edited().story.is_found()
@@ -71,8 +71,7 @@ pub fn start_of_figure(model: &Model) -> Option<Start> {
 
 /// Whether nothing that is told comes after the playhead.
 pub fn is_at_end(model: &Model, run: &Run) -> bool {
-    let is_after_answer =
-        model.story.answer.as_ref().is_some_and(|it| it.note.moment <= run.playhead);
+    let is_after_answer = model.telling.answer().is_some_and(|it| it.note.moment <= run.playhead);
     is_after_answer || run.playhead.time >= model.end_of(run)
 }
 

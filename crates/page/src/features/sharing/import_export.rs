@@ -229,8 +229,8 @@ pub fn playing<T>(
     });
     Some(with(&Playing {
         sides: sides.collect(),
-        narration: &model.story.narration,
-        answer: model.story.answer.as_deref(),
+        narration: &model.telling.told.narration,
+        answer: model.telling.answer().map(AsRef::as_ref),
         summary: &run.named(&run.scenario.story.summary, lang),
         end: run.simulated,
         lang,
@@ -269,7 +269,7 @@ fn picture(model: &mut Model, of: FigureKind, png: bool, drawings: Drawings) -> 
     };
     let Some(run) = model.run() else { return Vec::new() };
 
-    let (lang, story, scenario) = (model.settings.lang, &model.story, run.edited());
+    let (lang, scenario) = (model.settings.lang, run.edited());
     let runs =
         if of == FigureKind::Spacetime { &model.runs[..] } else { std::slice::from_ref(run) };
     let players: Vec<_> = runs.iter().map(|run| run.player.borrow()).collect();
@@ -279,11 +279,12 @@ fn picture(model: &mut Model, of: FigureKind, png: bool, drawings: Drawings) -> 
     });
 
     let is_asked = of != FigureKind::Spacetime && run.playhead.time > Time::ZERO;
-    let end = resting_time(scenario, &story.narration, story.has_ending_note).min(run.simulated);
+    let told = &model.telling.told;
+    let end = resting_time(scenario, &told.narration, told.has_ending_note).min(run.simulated);
     let still = Still {
         sides: &Vec::from_iter(sides),
-        told: scenario.story.directs().then_some((scenario, &story.narration)),
-        answer: story.answer.as_deref(),
+        told: scenario.story.directs().then_some((scenario, &told.narration)),
+        answer: model.telling.answer().map(AsRef::as_ref),
         title: match scenario.story.title.get(lang) {
             "" => run.cluster.protocol.get(lang),
             title => title,

@@ -71,9 +71,9 @@ fn told(model: &Model, run: &Run) -> Vec<(Moment, String, Msg)> {
         // The notes after a lesson's open question would give its answer away.
         let is_open = model.lesson_taken().is_some() && recorded_answer(model).is_none();
         let question = if is_open { question_time(run) } else { None };
-        let notes = story.notes().iter().enumerate().map(|(index, note)| {
+        let notes = model.telling.notes().iter().enumerate().map(|(index, note)| {
             let label = if question.is_some_and(|time| note.moment.time > time) {
-                label(note.moment, &position(index, story.notes().len(), lang), lang)
+                label(note.moment, &position(index, model.telling.notes().len(), lang), lang)
             } else {
                 labeled(note.moment, &note.text)
             };
@@ -82,7 +82,7 @@ fn told(model: &Model, run: &Run) -> Vec<(Moment, String, Msg)> {
         return notes.collect();
     }
 
-    let rows = story.answer.as_ref().map_or(&[][..], |answer| &answer.rows);
+    let rows = model.telling.answer().map_or(&[][..], |answer| &answer.rows);
     let marks = marks(rows, &[]).into_iter().map(|Marked { from, to, sentences }| {
         let texts = sentences.iter().map(|it| &it.text);
         let text = texts.fold(LocalizedText::default(), |all, next| joined(&all, next));

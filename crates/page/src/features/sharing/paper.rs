@@ -20,7 +20,8 @@ pub fn paper(model: &Model, drawings: Drawings) -> Option<String> {
         return None;
     }
     let run = model.run()?;
-    let summary = &run.named(model.story.summary(&run.scenario.story.summary), model.settings.lang);
+    let summary =
+        &run.named(model.telling.summary(&run.scenario.story.summary), model.settings.lang);
     let title = escaped(&title(model, run));
     let mut html = format!("<h1>{title}</h1><p>{}</p>", escaped(summary));
     for side in &model.runs {
@@ -69,7 +70,7 @@ fn pictures(model: &Model, run: &Run, drawings: Drawings) -> String {
     // Before anything has happened there is nothing to see.
     let is_begun = run.playhead.time > Time::ZERO;
     let telling =
-        if is_begun { None } else { model.story.telling_time(&run.player, &run.scenario) };
+        if is_begun { None } else { model.telling.telling_time(&run.player, &run.scenario) };
     let shown = telling.map_or(run.playhead, |time| run.moment(time));
     let nodes = nodes.into_iter().find_map(|kind| figure(kind, shown));
     let diagram = figure(FigureKind::Spacetime, run.moment(end));
@@ -83,7 +84,7 @@ fn pictures(model: &Model, run: &Run, drawings: Drawings) -> String {
 
 /// Renders all notes with their times, highlighting the current one.
 fn notes(model: &Model, run: &Run) -> String {
-    let notes = model.story.notes().iter().enumerate().map(|(index, note)| {
+    let notes = model.telling.notes().iter().enumerate().map(|(index, note)| {
         let class = if model.story.note == Some(index) { " class=\"here\"" } else { "" };
         let time = sentences::ms_whole(note.moment.time);
         let text = escaped(&run.named(&note.text, model.settings.lang));

@@ -48,7 +48,7 @@ pub fn open(model: &mut Model) {
     model.ring.viewer = None;
     model.selection.current = Selection::Nothing;
     if is_explaining(model) {
-        model.story.violation = ViolationStage::Passed;
+        model.story.progress.violation = ViolationStage::Passed;
     }
 
     show_as_linked(model);
@@ -76,7 +76,7 @@ pub fn close(model: &mut Model) -> Vec<Cmd> {
     let nodes = model.run().map_or(0, |run| run.cluster.nodes.len());
     model.ring.viewer = before.ring.viewer.filter(|node| node.index() < nodes);
 
-    let first_answer = model.story.answer.clone();
+    let first_answer = model.telling.answer().cloned();
     model.story.question = before.question.map(|it| Question { first_answer, ..it });
     if !before.is_at_answer {
         model.story.answer_stage = AnswerStage::Away;
@@ -145,7 +145,7 @@ fn is_left(model: &Model) -> bool {
 }
 
 fn is_explaining(model: &Model) -> bool {
-    matches!(model.story.violation, ViolationStage::Explained(_))
+    matches!(model.story.progress.violation, ViolationStage::Explained(_))
 }
 
 /// Whether the playhead rests where the link would show the answer, and the page doesn't yet.
@@ -153,7 +153,7 @@ fn lacks_answer(model: &Model) -> bool {
     let (story, playback) = (&model.story, &model.playback);
     let is_resting = !playback.is_playing() && playback.seek_target.is_none();
     story.question.is_some()
-        && story.answer.is_some()
+        && model.telling.answer().is_some()
         && story.answer_stage == AnswerStage::Away
         && is_resting
         && model.notices.failed_download.is_none()
@@ -171,7 +171,8 @@ fn show_as_linked(model: &mut Model) {
     let story = &mut model.story;
     if !is_named && answer::is_answered(&whole) {
         story.waits_at_notes = has_story;
-        story.question = Some(Question { first_answer: story.answer.clone(), hides_rows: false });
+        story.question =
+            Some(Question { first_answer: model.telling.answer().cloned(), hides_rows: false });
     } else {
         story.waits_at_notes |= has_story;
         story.question = None;
@@ -184,7 +185,7 @@ fn tell_again(model: &mut Model) {
     let is_edited =
         model.run().is_some_and(|run| narrator::original(model, run.edited()).is_some());
     if is_edited || model.playback.length.endless.is_some() {
-        (model.story.told, model.story.highlights_of) = (None, None);
+        model.telling.start_over();
         if let Some(question) = &mut model.story.question {
             question.first_answer = None;
         }

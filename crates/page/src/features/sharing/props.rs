@@ -80,7 +80,7 @@ impl ShareProps {
         let shown = model.text.current();
         let shown = shown.filter(|text| text.origin == Origin::Printed || model.is_diagram());
         let sharing = if heading::is_editable(model) { model.sharing.as_ref() } else { None };
-        let first_prediction = model.story.predictions.first().map(|asked| asked.note);
+        let first_prediction = model.telling.cues.predictions.first().map(|asked| asked.note);
 
         ShareProps {
             ui: ui.clone(),

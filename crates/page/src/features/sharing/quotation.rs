@@ -9,7 +9,8 @@ use crate::state::model::{Model, Run};
 /// The question, the author's answer, the lead and the rows as a quotation, and then the `link`.
 /// `None` if the run has no answer.
 pub fn quotation(model: &Model, link: &str) -> Option<String> {
-    let (run, lang, answer) = (model.run()?, model.settings.lang, model.story.answer.as_deref()?);
+    let (run, lang, answer) =
+        (model.run()?, model.settings.lang, model.telling.answer().map(AsRef::as_ref)?);
     let words = |text: &LocalizedText| escaped(&run.named(text, lang));
     let (lead, question) = (&answer.lead, run.edited().story.title.get(lang));
     let reasons = [&lead.fault, &lead.response].map(words);

@@ -1,9 +1,6 @@
 //! The answer of a run: a link to somebody's own run opens at it, and each row leads to its moment.
 
-use std::rc::Rc;
-
 use splitbrain_base::lang::LocalizedText;
-use splitbrain_narration::answer::Answer;
 use splitbrain_narration::story::subject::has_story_of_gallery;
 use splitbrain_presentation::player::Moment;
 use splitbrain_scenario::annotation::is_annotation;
@@ -57,20 +54,6 @@ pub fn open_at_answer(model: &mut Model, stage: AnswerStage) {
     }
 }
 
-/// Replaces the answer with that of the run which has just been narrated.
-pub fn take_in(model: &mut Model, answer: Option<Rc<Answer>>) {
-    let story = &mut model.story;
-    if let Some(question) = &mut story.question
-        && question.first_answer.is_none()
-    {
-        question.first_answer.clone_from(&answer);
-    }
-    if story.answer != answer {
-        story.unfolded.clear();
-    }
-    story.answer = answer;
-}
-
 pub fn switch_fold(model: &mut Model, row: usize) {
     let unfolded = &mut model.story.unfolded;
     match unfolded.iter().position(|open| *open == row) {
@@ -115,7 +98,7 @@ pub fn follow(model: &mut Model) {
         AnswerStage::AwaitedAtMoment => !model.edits.undo.is_empty(),
         AnswerStage::Shown(generation, moment) => (model.generation, at) != (generation, moment),
     };
-    let is_explained = story.told == Some(model.generation) && !story.is_unexplained;
+    let is_explained = model.telling.is_told() && !model.telling.is_unexplained;
     if is_left || model.playback.is_playing() || model.notices.failed_download.is_some() {
         model.story.answer_stage = AnswerStage::Away;
         return;
@@ -133,7 +116,7 @@ pub fn follow(model: &mut Model) {
         return;
     }
 
-    match (model.story.answer.clone(), model.run().map(|run| run.moment(run.until()))) {
+    match (model.telling.answer().cloned(), model.run().map(|run| run.moment(run.until()))) {
         (Some(answer), Some(end)) => {
             show_at(model, if has_moment { at } else { answer.violation.unwrap_or(end) });
             model.notices.announcement = model
@@ -149,7 +132,7 @@ pub fn follow(model: &mut Model) {
 pub fn show_at(model: &mut Model, moment: Moment) {
     model.playback.hold();
     model.playback.seek_target = None;
-    model.story.reading = None;
+    model.story.progress.reading = None;
     model.move_playhead(moment);
     model.story.answer_stage = AnswerStage::Shown(model.generation, moment);
 }

@@ -30,7 +30,7 @@ pub fn of_question(context: &RenderContext) -> Html {
     }
 
     // An edit gives other rows, which take the room of the first.
-    let is_replaced = Some(first) != model.story.answer.as_ref();
+    let is_replaced = Some(first) != model.telling.answer();
     let is_open = !question.hides_rows;
     html! {
         <section class="answer-rows" aria-label={ui.t(words::WHAT_HAPPENED)}>
@@ -78,9 +78,9 @@ fn under_picture(context: &RenderContext) -> Html {
 }
 
 fn current_list(context: &RenderContext) -> Html {
-    let story = &context.model.story;
-    let rows = story.answer.as_ref().map_or(&[][..], |answer| &answer.rows);
-    list(context, rows, &story.unfolded, latest_passed(context).map(|it| it.from))
+    let model = context.model;
+    let rows = model.telling.answer().map_or(&[][..], |answer| &answer.rows);
+    list(context, rows, &model.story.unfolded, latest_passed(context).map(|it| it.from))
 }
 
 /// A row with the lines that its fold leaves in view.
@@ -98,7 +98,7 @@ fn list(context: &RenderContext, rows: &[Row], unfolded: &[usize], here: Option<
         let lines = row.lines.iter().filter(|line| is_unfolded || !line.is_folded).collect();
         shown.push(ShownRow { index, row, lines, is_unfolded });
     }
-    let is_violation = context.model.story.answer.as_ref().is_some_and(|it| it.lead.is_violation);
+    let is_violation = context.model.telling.answer().is_some_and(|it| it.lead.is_violation);
     let class = is_violation.then_some("broken");
     html! { <ol {class}>{ for shown.iter().map(|it| item(context, it, here)) }</ol> }
 }
@@ -138,7 +138,7 @@ fn latest_passed(context: &RenderContext) -> Option<Marked> {
     if run.playhead.time == run.until() {
         return None;
     }
-    let marks = marks(&model.story.answer.as_ref()?.rows, &model.story.unfolded);
+    let marks = marks(&model.telling.answer()?.rows, &model.story.unfolded);
     marks.into_iter().rfind(|it| it.from <= run.playhead)
 }
 

@@ -19,8 +19,8 @@ use crate::ui::strings;
 /// Draws the band at which a link opens. A question has its lead above the stage.
 pub fn band(context: &RenderContext) -> Html {
     let RenderContext { ui, model, .. } = *context;
-    let is_violation = model.story.answer.as_ref().is_some_and(|it| it.violation.is_some());
-    let violation = model.story.narration.violation.as_ref();
+    let is_violation = model.telling.answer().is_some_and(|it| it.violation.is_some());
+    let violation = model.telling.told.narration.violation.as_ref();
     html! {
         <section class="told-note" aria-label={ui.t(strings::STORY)}>
             { boxed(context, Html::default()) }
@@ -56,18 +56,18 @@ fn boxed(context: &RenderContext, before: Html) -> Html {
 pub fn above_stage(context: &RenderContext) -> Html {
     let RenderContext { ui, model, .. } = *context;
     let story = &model.story;
-    let is_violation = story.answer.as_ref().is_some_and(|answer| answer.lead.is_violation);
+    let answer = model.telling.answer();
+    let is_violation = answer.is_some_and(|answer| answer.lead.is_violation);
 
     // An edit gives another lead, which takes the room of the first. During Share it has the size
     // that its reader will see.
     let first = story.question.as_ref().and_then(|question| question.first_answer.as_ref());
-    let is_replaced =
-        (first != story.answer.as_ref() || story.is_changed()) && model.sharing.is_none();
+    let is_replaced = (first != answer || model.telling.is_changed()) && model.sharing.is_none();
     let opened = story.opened.as_ref().map(|scenario| &scenario.story.summary);
     html! {
         <section
             class={classes!("lead", is_violation.then_some("broken"))}
-            aria-label={ui.t(words::ANSWER)} aria-busy={story.answer.is_none().to_string()}
+            aria-label={ui.t(words::ANSWER)} aria-busy={answer.is_none().to_string()}
         >
             if let Some(first) = first && is_replaced {
                 <div class="room" aria-hidden="true" inert={true}>
@@ -81,13 +81,14 @@ pub fn above_stage(context: &RenderContext) -> Html {
 
 /// Draws the lead of the answer, under the author's own answer if there is one.
 pub fn lead(context: &RenderContext) -> Html {
-    let story = &context.model.story;
-    let is_asked = story.is_at_answer() || context.shows_question();
-    let summary = if is_asked { summary(context.model) } else { None };
+    let model = context.model;
+    let answer = model.telling.answer().map(AsRef::as_ref);
+    let is_asked = model.story.is_at_answer() || context.shows_question();
+    let summary = if is_asked { summary(model) } else { None };
     html! {
-        if story.answer.is_some() || summary.is_some() {
+        if answer.is_some() || summary.is_some() {
             <div class="answer">
-                { words_of_lead(context, story.answer.as_deref(), summary.as_ref()) }
+                { words_of_lead(context, answer, summary.as_ref()) }
             </div>
         }
     }
@@ -137,13 +138,12 @@ fn words_of_lead(
 /// and what reruns have found. A phone has a tab for that.
 pub fn buttons(context: &RenderContext) -> Html {
     let RenderContext { ui, model, .. } = *context;
-    let story = &model.story;
-    let Some(answer) = &story.answer else { return Html::default() };
-    if !story.shows_answer() {
+    let Some(answer) = model.telling.answer() else { return Html::default() };
+    if !model.shows_answer() {
         return Html::default();
     }
     let has_hidden_rows = !answer.rows.is_empty() && !context.shows_rows();
-    let has_switch = ui.editable && rule_switch::offered(story).is_some();
+    let has_switch = ui.editable && rule_switch::offered(model).is_some();
     let has_why = has_hidden_rows || !answer.reruns.is_empty() || has_switch;
     let go_on = ui.on_click(EditMsg::RunContinued);
     let why = ui.on_click(PanelMsg::TabPicked { tab: Tab::Events });
@@ -163,7 +163,7 @@ pub fn buttons(context: &RenderContext) -> Html {
 
 /// Draws what reruns have found, and the button that turns the deciding rule off.
 pub fn reruns(context: &RenderContext) -> Html {
-    let Some(answer) = &context.model.story.answer else { return Html::default() };
+    let Some(answer) = context.model.telling.answer() else { return Html::default() };
     html! {
         <div class="reruns">
             for text in &answer.reruns {

@@ -17,9 +17,9 @@ pub(super) enum Stop {
 pub(super) fn next_stop(model: &Model, now: Moment) -> Option<(Stop, Moment)> {
     let story = &model.story;
     let next = story.note.map_or(0, |note| note + 1);
-    let note = story.notes().get(next).map(|note| (Stop::Note(next), note.moment));
-    let is_ahead = story.violation == ViolationStage::Ahead;
-    let violation = story.violation_stop().filter(|stop| is_ahead && stop.applied > now.applied);
+    let note = model.telling.notes().get(next).map(|note| (Stop::Note(next), note.moment));
+    let is_ahead = story.progress.violation == ViolationStage::Ahead;
+    let violation = model.violation_stop().filter(|stop| is_ahead && stop.applied > now.applied);
     let violation = violation.map(|stop| (Stop::Violation, stop));
     match (note, violation) {
         (Some(note), Some(violation)) if note.1.applied < violation.1.applied => Some(note),
@@ -30,10 +30,10 @@ pub(super) fn next_stop(model: &Model, now: Moment) -> Option<(Stop, Moment)> {
 /// The approach with the playhead at `at`; `None` at a stop, after a seek, and after the last stop.
 pub fn at(model: &Model, at: Moment) -> Option<Approach> {
     let story = &model.story;
-    let begun = story.approach.filter(|approach| approach.from == story.note);
+    let begun = story.progress.approach.filter(|approach| approach.from == story.note);
     let is_paused_on_way = begun.is_some_and(|approach| approach.at == at);
     let is_moving = model.playback.is_playing()
-        && story.reading.is_none()
+        && story.progress.reading.is_none()
         && story.settling_ms <= 0.0
         && !figure::hold::waits(model);
     if !is_moving && !is_paused_on_way || story.is_at_violation() || story.writing.is_some() {
@@ -41,7 +41,7 @@ pub fn at(model: &Model, at: Moment) -> Option<Approach> {
     }
     let watched_ms = begun.map_or(0.0, |approach| approach.watched_ms);
     let leading = match next_stop(model, at)? {
-        (Stop::Note(index), _) if leads_scene(&story.narration, index) => Some(index),
+        (Stop::Note(index), _) if leads_scene(&model.telling.told.narration, index) => Some(index),
         _ => None,
     };
     Some(Approach { from: story.note, at, leading, watched_ms })

@@ -29,7 +29,7 @@ pub fn above(context: &RenderContext) -> Html {
             if model.is_edit_without_effect() {
                 <small class="question">{ ui.t(words::SAME_RUN) }</small>
             }
-            if let Some(question) = model.story.question_before() {
+            if let Some(question) = model.question_before() {
                 <small class="question">{ context.named(&question.text) }</small>
             }
         </>
@@ -51,10 +51,10 @@ fn displaced_fault(context: &RenderContext) -> Option<Html> {
 /// Draws a mark for a violation that playback has passed. A click returns to it.
 fn broken_before(context: &RenderContext) -> Html {
     let RenderContext { ui, model, .. } = *context;
-    if model.story.violation != ViolationStage::Passed {
+    if model.story.progress.violation != ViolationStage::Passed {
         return Html::default();
     }
-    let Some(violation) = &model.story.narration.violation else { return Html::default() };
+    let Some(violation) = &model.telling.told.narration.violation else { return Html::default() };
     let time = violation.moment.time;
     let what = &context.named(&violation.headline);
     let kind = context.run.cluster.properties[violation.property].property.kind;
@@ -78,8 +78,8 @@ fn is_rule_harmless(context: &RenderContext) -> bool {
     let RenderContext { ui, model, run, .. } = *context;
     let mut rules_off = run.cluster.rules_off(&run.scenario.params);
     ui.editable
-        && model.story.is_changed()
-        && model.story.narration.violation.is_none()
+        && model.telling.is_changed()
+        && model.telling.told.narration.violation.is_none()
         && rules_off.any(|rule| !is_unmentioned(&run.scenario, rule.spec.key))
 }
 
@@ -95,12 +95,13 @@ pub fn ended(context: &RenderContext) -> Html {
     }
 
     let question = context.named(&run.scenario.story.try_this);
-    let is_open = model.story.is_experiment_open && model.story.narration.violation.is_none();
-    let is_changed = model.story.is_changed();
+    let is_open = model.telling.facts().is_experiment_open
+        && model.telling.told.narration.violation.is_none();
+    let is_changed = model.telling.is_changed();
     let is_offered = ui.editable && (is_open || !is_changed);
     html! {
         <div class="ended">
-            if is_offered && let Some(experiment) = model.story.facts.lesson.experiment {
+            if is_offered && let Some(experiment) = model.telling.facts().lesson.experiment {
                 <button
                     type="button" class="dare-it" onclick={ui.on_click(EditMsg::ExperimentMade)}
                 >
@@ -110,7 +111,7 @@ pub fn ended(context: &RenderContext) -> Html {
                 // A question without an experiment is for the reader to try with the tools.
                 <b>{ question }</b>
             }
-            if !is_changed && let Some(many) = model.story.facts.experiment {
+            if !is_changed && let Some(many) = model.telling.facts().experiment {
                 <button
                     type="button" class="primary many-runs"
                     onclick={ui.on_click(ExperimentMsg::Entered)}

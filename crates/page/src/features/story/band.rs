@@ -28,9 +28,7 @@ pub fn band(context: &RenderContext) -> Html {
         return html! { <section class="told-note" aria-busy="true"><div /></section> };
     }
     // A question has its violation in the lead.
-    if model.story.shows_violation_band()
-        && !(model.story.is_at_answer() && context.shows_question())
-    {
+    if model.shows_violation_band() && !(model.story.is_at_answer() && context.shows_question()) {
         return context.editing(|views| views.violation);
     }
     if model.story.is_at_answer() {
@@ -42,8 +40,8 @@ pub fn band(context: &RenderContext) -> Html {
     let has_navigation = if is_phone { model.story.waits_at_notes } else { model.has_notes() };
     // At a last note on a violation, its buttons have the room until the reader goes on.
     let has_ended =
-        !model.is_endless() && model.is_at_last_note() && !model.story.is_at_intended_violation();
-    let is_broken = model.story.is_at_intended_violation();
+        !model.is_endless() && model.is_at_last_note() && !model.is_at_intended_violation();
+    let is_broken = model.is_at_intended_violation();
     let hidden = model.hidden();
     let has_tools = !hidden.has(Sign::Tools);
     // These keep their buttons even beside a phone's tools.
@@ -72,7 +70,7 @@ pub fn band(context: &RenderContext) -> Html {
                         { picture(Icon::Play) }{ ui.t(strings::PLAY) }
                     </button>
                 }
-                if model.story.shows_answer() {
+                if model.shows_answer() {
                     { context.editing(|views| views.answer_buttons) }
                 } else if !is_broken {
                     { context.editing(|views| views.rule_switch) }
@@ -123,22 +121,22 @@ fn words_of_band(context: &RenderContext) -> Html {
         _ => ui.t(words::SANDBOX_HINT),
     };
 
-    let note = model.story.shown_note();
+    let note = model.shown_note();
     let is_over = model.is_story_over();
 
     html! {
-        if let Some((_, text)) = &model.story.edit_note {
+        if let Some(text) = &model.telling.edit_note {
             <p data-scroll="y">{ marked(context, &context.named(text)) }</p>
-        } else if model.story.shows_answer() {
+        } else if model.shows_answer() {
             { context.editing(|views| views.answer) }
         } else if let Some(offered) = prediction::offered(model) {
             { prediction_view::question(context, offered) }
         } else {
-            <p data-scroll="y" class={model.story.is_note_faded().then_some("faded")}>
+            <p data-scroll="y" class={model.is_note_faded().then_some("faded")}>
                 { opening_above_note(context) }
                 { context.editing(|views| views.above_note) }
                 { note.map_or_else(|| marked(context, summary), |it| with_lead(context, it)) }
-                if is_over && model.story.schedule.repeats {
+                if is_over && model.telling.told.schedule.repeats {
                     { " " }{ ui.t(words::REPEATS) }
                 }
             </p>
@@ -150,7 +148,7 @@ fn words_of_band(context: &RenderContext) -> Html {
 fn opening(context: &RenderContext) -> String {
     let story = &context.run.scenario.story;
     let by_author = if story.summary.is_empty() { &story.title } else { &story.summary };
-    context.named(context.model.story.summary(by_author))
+    context.named(context.model.telling.summary(by_author))
 }
 
 /// Draws a user's opening above a generated note at the very start, which would hide it.
@@ -159,7 +157,7 @@ fn opening_above_note(context: &RenderContext) -> Option<Html> {
     let is_hidden = model.story.waits_at_notes
         && model.story.shown() == Some(0)
         && run.playhead.time == Time::ZERO
-        && !model.story.is_changed()
+        && !model.telling.is_changed()
         && !model.is_authors_run();
     is_hidden.then(|| html! { <small class="question">{ opening(context) }</small> })
 }
@@ -167,7 +165,7 @@ fn opening_above_note(context: &RenderContext) -> Option<Html> {
 /// Draws the position among the notes, with the buttons for the previous and the next one.
 fn navigation(context: &RenderContext) -> Html {
     let RenderContext { ui, model, .. } = *context;
-    if model.story.notes().is_empty() {
+    if model.telling.notes().is_empty() {
         return Html::default();
     }
 
@@ -217,7 +215,7 @@ fn navigation(context: &RenderContext) -> Html {
                     </span>
                 }
                 { position(context) }
-                if !is_over || model.story.is_at_intended_violation() {
+                if !is_over || model.is_at_intended_violation() {
                     <button type="button" {id} {class} onclick={ui.send.reform(clicked)}>
                         { ui.t(onward) }{ picture(Icon::On) }
                     </button>
@@ -230,7 +228,7 @@ fn navigation(context: &RenderContext) -> Html {
 /// "2 of 6". It opens the list of notes.
 fn position(context: &RenderContext) -> Html {
     let RenderContext { ui, model, .. } = *context;
-    let count = model.story.notes().len();
+    let count = model.telling.notes().len();
     let text = match model.story.shown() {
         Some(note) => words::place(note, count, ui.lang),
         None => words::notes(count, ui.lang),
@@ -247,7 +245,7 @@ fn position(context: &RenderContext) -> Html {
 
 /// Draws the progress bar of the current note's reading time.
 fn reading_time(context: &RenderContext) -> Html {
-    let Some(reading) = context.model.story.reading else { return Html::default() };
+    let Some(reading) = context.model.story.progress.reading else { return Html::default() };
     let percent = px((100.0 * reading.passed_ms / reading.total_ms.max(1.0)).min(100.0));
     html! {
         <div class="reading-time" aria-hidden="true">

@@ -94,7 +94,7 @@ enum NextStep {
 }
 
 fn next_step(model: &Model) -> Option<NextStep> {
-    if model.story.told != Some(model.generation) {
+    if !model.telling.is_told() {
         None
     } else if prediction::is_open(model) {
         Some(NextStep::Predict)

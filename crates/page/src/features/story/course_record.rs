@@ -11,7 +11,7 @@ use crate::state::msg::Cmd;
 /// Brings the record up to date with the lesson that is shown.
 pub fn follow(model: &mut Model) -> Vec<Cmd> {
     let Some(lesson) = model.lesson_taken() else { return Vec::new() };
-    if model.story.told != Some(model.generation) {
+    if !model.telling.is_told() {
         return Vec::new();
     }
     let mut cmds = Vec::new();
@@ -20,7 +20,7 @@ pub fn follow(model: &mut Model) -> Vec<Cmd> {
     }
 
     // The notes of a changed run are no places in the lesson.
-    if !model.story.is_original {
+    if !model.is_original() {
         return cmds;
     }
     let stop = match model.story.note {
@@ -29,7 +29,7 @@ pub fn follow(model: &mut Model) -> Vec<Cmd> {
             Record::of(&model.gallery).entrance(lesson).stop
         }
         None => Stop::Opening,
-        Some(index) if index + 1 == model.story.notes().len() => Stop::LastNote,
+        Some(index) if index + 1 == model.telling.notes().len() => Stop::LastNote,
         Some(index) => Stop::Note(index),
     };
     if stop == Stop::LastNote && !Record::of(&model.gallery).is_done(lesson.id) {
@@ -102,13 +102,13 @@ pub fn restore(model: &mut Model) -> Vec<Cmd> {
 pub fn take_resumed_note(model: &mut Model) -> Option<usize> {
     let Bookmark { lesson, stop } = model.gallery.resumes_at?;
     let is_open = model.lesson_taken()?.id == lesson && model.changed_lesson().is_none();
-    if !is_open || model.story.told != Some(model.generation) {
+    if !is_open || !model.telling.is_told() {
         return None;
     }
     model.gallery.resumes_at = None;
     match stop {
         Stop::Opening => None,
         Stop::Note(index) => Some(index),
-        Stop::LastNote => model.story.notes().len().checked_sub(1),
+        Stop::LastNote => model.telling.notes().len().checked_sub(1),
     }
 }

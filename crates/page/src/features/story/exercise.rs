@@ -19,7 +19,7 @@ words! {
 /// Whether an exercise of the gallery is open that the reader has yet to solve.
 fn is_unsolved(model: &Model) -> bool {
     let id = model.run().and_then(|run| run.edited().base);
-    model.story.facts.is_exercise && id.is_some_and(|id| !has_seen(&model.gallery.seen, id))
+    model.telling.facts().is_exercise && id.is_some_and(|id| !has_seen(&model.gallery.seen, id))
 }
 
 /// The button that leads to the script, where that is on a sheet of its own.

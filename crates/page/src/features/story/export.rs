@@ -14,9 +14,13 @@ pub const MEGABYTES_MAX: usize = 250;
 pub fn exported_text(model: &Model, run: &Run, format: Format, part: Range<u32>) -> Option<String> {
     let player = &**run.player.borrow();
     match &run.whole {
-        Some(whole) if format == Format::Mermaid => {
-            Some(mermaid::with_notes(whole, &model.story.narration, model.side, player, part))
-        }
+        Some(whole) if format == Format::Mermaid => Some(mermaid::with_notes(
+            whole,
+            &model.telling.told.narration,
+            model.side,
+            player,
+            part,
+        )),
         _ => format.pieces(player, part).try_fold(String::new(), |text, piece| {
             (text.len() + piece.len() <= MEGABYTES_MAX * 1_000_000).then(|| text + &piece)
         }),

@@ -18,10 +18,10 @@ pub fn shows_answer(model: &Model) -> bool {
     };
 
     // A note may be shown on the way to its moment.
-    let note = story.shown_note();
+    let note = model.shown_note();
     let is_told = note.is_some_and(|note| note.by_author && note.moment.time > asked_at);
     let reached = note.map_or(run.playhead, |note| note.moment.max(run.playhead));
-    let is_played = story.giveaway.is_some_and(|event| event < reached.applied);
+    let is_played = model.telling.cues.giveaway.is_some_and(|event| event < reached.applied);
 
     // The list of events has those after the playhead too.
     let shows_details = panels.has_details_open() || panels.sheet == Some(Sheet::Details);

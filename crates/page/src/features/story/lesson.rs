@@ -38,10 +38,11 @@ fn progress(open: &ValidScenario, has_edits: bool) -> Option<Progress> {
 }
 
 /// Whether the playhead has been at the ending of the open run, which states a step's point.
-fn has_shown_ending(Model { story, playback, generation, .. }: &Model) -> bool {
-    let ending = if story.has_ending_note { story.notes().last() } else { None };
-    let was_passed = ending.is_some_and(|ending| ending.moment.time < playback.watched_until);
-    story.highlights_of == Some(*generation) && (story.is_at_ending() || was_passed)
+fn has_shown_ending(model: &Model) -> bool {
+    let ending =
+        if model.telling.told.has_ending_note { model.telling.notes().last() } else { None };
+    let was_passed = ending.is_some_and(|ending| ending.moment.time < model.playback.watched_until);
+    model.telling.was_told() && (model.is_at_ending() || was_passed)
 }
 
 /// The step that the button takes, with the time from which it plays. There is none after the last
@@ -103,7 +104,7 @@ impl PartialEq for ButtonProps {
 /// its ending.
 pub fn button(context: &RenderContext) -> Html {
     let RenderContext { ui, model, .. } = *context;
-    let is_due = model.is_sandbox() || model.story.is_bare || model.story.is_at_ending();
+    let is_due = model.is_sandbox() || model.story.is_bare || model.is_at_ending();
     // A step would replace the scenario that the reader is writing.
     if !ui.editable || !is_due || model.shows_text() {
         return Html::default();

@@ -38,8 +38,8 @@ pub fn menu(context: &RenderContext) -> Html {
         protocol: run.scenario.protocol,
         has_sandbox: !model.is_imported(),
         story: run.edited().base,
-        chapter: model.story.facts.lesson.chapter,
-        source: model.story.facts.source,
+        chapter: model.telling.facts().lesson.chapter,
+        source: model.telling.facts().source,
         failures: failures::of_scenario(&run.scenario).map(|it| (it.story, it.name)).collect(),
     };
     // A phone has one menu for the title and the lesson's number.

@@ -4,8 +4,6 @@ use std::rc::Rc;
 
 use splitbrain_base::lang::Lang;
 use splitbrain_catalog as catalog;
-use splitbrain_narration::Narration;
-use splitbrain_narration::highlights::Highlights;
 use splitbrain_narration::highlights::latest_input::latest_input_note;
 use splitbrain_narration::story::cues::{
     is_told_by_timeline, predictions_in, scenes_on_side, side_of,
@@ -13,11 +11,8 @@ use splitbrain_narration::story::cues::{
 use splitbrain_narration::story::explanation::Explain;
 use splitbrain_narration::story::figure_notes;
 pub use splitbrain_narration::story::subject::lesson;
-use splitbrain_narration::story::subject::{
-    self, Subject, ToldRun, entry_of, experiment_of, is_experiment_made,
-};
+use splitbrain_narration::story::subject::{self, Subject, ToldRun, entry_of, experiment_of};
 use splitbrain_narration::story::telling::{Narrator, Told};
-use splitbrain_presentation::cluster::hidden::Sign;
 use splitbrain_presentation::notes::reading::{Named, named_nodes};
 use splitbrain_presentation::notes::told::{Cast, NamedKind, told_messages};
 use splitbrain_presentation::player::{LocalizedText, MessageView, Moment};
@@ -34,7 +29,8 @@ use crate::features::sharing::arrival::has_senders_story;
 use crate::features::story::{answer, approach, giveaway, note_picture, strings as words, update};
 use crate::state::model::{Model, Place, Run};
 use crate::state::msg::{Cmd, PageCmd};
-use crate::state::story::{GalleryFacts, LitKey, StoryState, ViolationStage, text_in_band};
+use crate::state::story::{Question, StoryProgress};
+use crate::state::telling::{Cues, Facts, Lit, LitKey};
 
 /// Brings the notes up to date with the run and the playhead. Narration is incremental: if
 /// `has_time` turns false first, `in_progress` holds its state for the next call. `explain` is
@@ -48,27 +44,28 @@ pub fn sync(
     let begun = in_progress.take().filter(|narrator| narrator.generation == model.generation);
     let mut cmds = run_length::follow(model);
 
-    if explain.is_some() && begun.is_none() && model.story.is_unexplained {
-        model.story.told = None;
+    if explain.is_some() && begun.is_none() && model.telling.is_unexplained {
+        model.telling.outdate();
     }
-    note_edit(model);
+    tell_at_once(model);
     let Some(run) = model.run() else { return cmds };
 
-    if model.story.told != Some(model.generation) && model.finished() {
+    if !model.telling.is_told() && model.finished() {
         let mut begun = match begun {
             Some(begun) => begun,
             None => {
                 let narrator = Narrator::new(model.generation, subject(model, run), explain);
                 // Of an author's run, only a violation has anything to explain.
                 let is_violated = || !run.player.borrow().violations(Lang::En).is_empty();
-                model.story.is_unexplained =
+                model.telling.is_unexplained =
                     explain.is_none() && (is_violated() || !model.is_authors_run());
                 narrator
             }
         };
         let Some(told) = begun.go_on(has_time) else {
             *in_progress = Some(begun);
-            forget_other_run(model);
+            // The run is drawn meanwhile, perhaps without notes.
+            model.story.note.take_if(|note| *note >= model.telling.notes().len());
             return cmds;
         };
         take_in(model, told);
@@ -82,30 +79,25 @@ pub fn sync(
     let Some(at) = model.run().map(|run| run.playhead) else { return cmds };
     pace::follow(model);
     follow_note(model, at);
-    model.story.hides_violation = model.hidden().has(Sign::Marks);
     update::follow_violation(model, at);
-    model.story.approach = approach::at(model, at);
+    model.story.progress.approach = approach::at(model, at);
 
-    let key = lit_key(model);
-    let LitKey { told, note, shown, .. } = key;
-    let is_new = model.story.lit_for != Some(key);
-
-    if model.story.lit_for.is_none_or(|old| (old.told, old.note) != (told, note)) {
+    let (old, key) = (model.telling.lit.key, lit_key(model));
+    if old.is_none_or(|old| (old.is_told, old.note) != (key.is_told, key.note)) {
         announce_note(model, at);
     }
-    if model.story.lit_for.is_none_or(|old| (old.told, old.shown) != (told, shown)) {
+    if old.is_none_or(|old| (old.is_told, old.shown) != (key.is_told, key.shown)) {
         follow_side(model);
     }
     aim::follow(model);
 
-    if is_new {
+    if old != Some(key) {
         let (nodes, messages) = lit(model);
-        model.story.named = Rc::new(nodes);
-        model.story.messages = Rc::new(messages);
-        model.story.lit_for = Some(key);
+        let (nodes, messages) = (Rc::new(nodes), Rc::new(messages));
+        model.telling.lit = Lit { key: Some(key), nodes, messages, pictures: None };
     }
-    if is_new || model.story.pictures.as_ref().is_none_or(|(of, _)| *of != at) {
-        model.story.pictures = note_picture::of_sides(model).map(|pictures| (at, pictures));
+    if model.telling.lit.pictures.as_ref().is_none_or(|(of, _)| *of != at) {
+        model.telling.lit.pictures = note_picture::of_sides(model).map(|pictures| (at, pictures));
     }
 
     cmds.extend(update::remember(model));
@@ -113,103 +105,66 @@ pub fn sync(
 }
 
 fn lit_key(model: &Model) -> LitKey {
-    let StoryState { waits_at_notes, told, note, violation, pointed, .. } = model.story;
-    let (is_on_way, shown) = (model.story.approach.is_some(), model.story.shown());
-    let (is_at_answer, lang) = (model.story.is_at_answer(), model.settings.lang);
-    LitKey { waits_at_notes, told, note, is_on_way, is_at_answer, shown, violation, pointed, lang }
-}
-
-/// Says what the reader's edit has done, while the new run is still being narrated.
-fn note_edit(model: &mut Model) {
-    let (story, generation) = (&model.story, model.generation);
-    if story.edit_note.as_ref().is_some_and(|(of, _)| *of == generation) {
-        return;
-    }
-    let is_due = story.highlights_of != Some(generation) && !model.edits.undo.is_empty();
-    model.story.edit_note = match model.run() {
-        Some(run) if is_due => {
-            let note = latest_input_note(&**run.player.borrow(), run.playhead.time);
-            note.map(|text| (generation, text))
-        }
-        _ => None,
-    };
-}
-
-/// Drops the notes of the previous run, whose nodes and properties this one may lack, since this
-/// one is drawn before it is narrated.
-fn forget_other_run(Model { story, generation, sharing, edits, .. }: &mut Model) {
-    if story.highlights_of != Some(*generation) {
-        (story.narration, story.highlights, story.pictures, story.messages) = Default::default();
-        (story.figure_stops, story.scenes, story.approach, story.predictions) = Default::default();
-        (story.note, story.lit_for, story.explanation) = (None, None, None);
-        // Words that were typed in Share have left the run as it was.
-        if sharing.as_ref().is_none_or(|it| it.saved_at_step != Some(edits.undo.len())) {
-            story.answer = None;
-        }
-        story.violation = ViolationStage::Ahead;
+    let story = &model.story;
+    LitKey {
+        waits_at_notes: story.waits_at_notes,
+        is_told: model.telling.is_told(),
+        note: story.note,
+        is_on_way: story.progress.approach.is_some(),
+        is_at_answer: story.is_at_answer(),
+        shown: story.shown(),
+        violation: story.progress.violation,
+        pointed: story.pointed,
+        lang: model.settings.lang,
     }
 }
 
+/// Finds what need not wait for the narration: the story's facts, and what the reader's edit has
+/// done.
+fn tell_at_once(model: &mut Model) {
+    let Some(run) = model.runs.get(model.side) else { return };
+    let telling = &mut model.telling;
+    telling.facts.get_or_insert_with(|| facts(run.edited()));
+    if !telling.was_told() && telling.edit_note.is_none() && !model.edits.undo.is_empty() {
+        telling.edit_note = latest_input_note(&**run.player.borrow(), run.playhead.time);
+    }
+}
+
+/// Makes `told` the telling of the runs. The reader's picks stay as far as they still apply.
 fn take_in(model: &mut Model, told: Told) {
-    let Told {
-        narration,
-        highlights,
-        schedule,
-        endings,
-        has_ending_note,
-        switched,
-        explanation,
-        answer,
-    } = told;
-
     let Some(run) = model.run() else { return };
-    let (facts, is_told_by_timeline) = (facts(run), is_told_by_timeline(run.edited()));
-    let is_found = run.edited().story.is_found();
-    let predictions = predictions_in(&narration, run.edited());
-    let is_open = is_experiment_open(run.edited());
-    let is_made = is_experiment_made(run.edited());
-    let tag = tag(run, &narration, &switched);
-
-    let mut scenes = Vec::new();
-    for (side, shown) in model.runs.iter().enumerate() {
-        scenes.push(scenes_on_side(&narration, run.edited(), side, &**shown.player.borrow()));
-    }
+    let cues = cues(model, run, &told);
 
     // An explanation that arrives late must not interrupt the reader.
-    let is_retold = model.story.highlights_of == Some(model.generation) && model.is_authors_run();
-    if !is_retold || model.story.narration.notes != narration.notes {
-        model.story.violation = ViolationStage::Ahead;
-        model.story.has_seen_reasons = false;
-        model.story.reading = None;
-        model.story.approach = None;
+    let is_retold = model.telling.was_told() && model.is_authors_run();
+    let (story, old) = (&mut model.story, &model.telling);
+    if !is_retold || old.notes() != told.narration.notes {
+        story.progress = StoryProgress::default();
+    }
+    if old.last_predictions() != cues.predictions {
+        story.pick = None;
+    }
+    if old.answer() != told.answer.as_ref() {
+        story.unfolded.clear();
+    }
+    if let Some(question @ Question { first_answer: None, .. }) = &mut story.question {
+        question.first_answer.clone_from(&told.answer);
     }
 
-    model.story.scenes = Rc::new(scenes);
-    model.story.facts = facts;
-    model.story.is_told_by_timeline = is_told_by_timeline;
-    model.story.is_found = is_found;
-    if model.story.predictions != predictions {
-        model.story.predictions = predictions;
-        model.story.pick = None;
+    model.telling.finish(told, cues);
+}
+
+fn cues(model: &Model, run: &Run, Told { narration, switched, .. }: &Told) -> Cues {
+    let scenes = model.runs.iter().enumerate().map(|(side, shown)| {
+        scenes_on_side(narration, run.edited(), side, &**shown.player.borrow())
+    });
+    Cues {
+        tag: narration.difference.is_some().then(|| tag(run, switched)),
+        figure_stops: Rc::new(figure_notes::stops(narration)),
+        scenes: scenes.collect(),
+        predictions: predictions_in(narration, run.edited()),
+        giveaway: giveaway::first_event(model),
     }
-    model.story.tag = tag;
-    model.story.switched = Rc::new(switched);
-    model.story.is_experiment_open = is_open;
-    model.story.is_experiment_made = is_made;
-
-    model.story.figure_stops = Rc::new(figure_notes::stops(&narration));
-    model.story.narration = Rc::new(narration);
-    model.story.schedule = Rc::new(schedule);
-    model.story.highlights = Rc::new(highlights);
-    model.story.highlights_of = Some(model.generation);
-    model.story.told = Some(model.generation);
-    model.story.endings = Rc::new(endings);
-    model.story.has_ending_note = has_ending_note;
-    model.story.explanation = explanation;
-    model.story.giveaway = giveaway::first_event(model);
-
-    answer::take_in(model, answer);
-    model.story.edit_note = None;
 }
 
 /// Lets a screen reader hear a note that playback passes. One that it waits at is announced then.
@@ -221,14 +176,14 @@ fn announce_note(model: &mut Model, at: Moment) {
         || story.is_at_violation()
         || story.is_at_answer()
         || model.place != Place::Run;
-    if !is_heard && let Some((run, note)) = model.run().zip(story.note_now()) {
+    if !is_heard && let Some((run, note)) = model.run().zip(model.note_now()) {
         model.notices.announcement = format!("{} ms. {}", at.time, run.named(&note.text, lang));
     }
 }
 
 /// Brings the side of a comparison that the note is about into view.
 fn follow_side(model: &mut Model) {
-    let side = match (model.story.shown_note(), model.run()) {
+    let side = match (model.shown_note(), model.run()) {
         (Some(note), Some(run)) if model.runs.len() > 1 => {
             side_of(note, run.edited()).or(model.story.side)
         }
@@ -239,10 +194,10 @@ fn follow_side(model: &mut Model) {
 
 /// Shows the latest note at or before the playhead.
 fn follow_note(model: &mut Model, at: Moment) {
-    let note = model.story.note_at(at);
+    let note = model.note_at(at);
     if model.story.note != note {
         model.story.note = note;
-        model.story.reading = None;
+        model.story.progress.reading = None;
     }
 }
 
@@ -268,17 +223,17 @@ fn lit(model: &Model) -> (Vec<NodeId>, Vec<MessageView>) {
     if !story.waits_at_notes && story.pointed.is_none() {
         return Default::default();
     }
-    if (story.is_at_answer() || story.is_note_faded()) && story.pointed.is_none() {
+    if (story.is_at_answer() || model.is_note_faded()) && story.pointed.is_none() {
         return Default::default();
     }
 
-    let text = text_in_band(story);
+    let text = model.text_in_band();
     let plain = with_ids(text.get(model.settings.lang), &**run.player.borrow());
     let mut nodes = named_nodes(&plain, &run.cluster);
     let kinds = match (story.pointed, note_picture::scene_in_band(model, model.side)) {
         (Some(Named::Node(node)), _) => return (vec![node], Vec::new()),
         (Some(Named::Message(kind)), _) => vec![NamedKind { kind, is_by_name: true }],
-        (_, Some(scene)) if !story.shows_violation_band() => {
+        (_, Some(scene)) if !model.shows_violation_band() => {
             return (nodes, scene.messages.clone());
         }
         // Kinds of messages have English names, so the English text names them in both languages.
@@ -286,11 +241,11 @@ fn lit(model: &Model) -> (Vec<NodeId>, Vec<MessageView>) {
     };
     let cast = Cast { nodes: nodes.clone(), kinds };
 
-    let at = match story.shown_note() {
-        Some(note) if !story.shows_violation_band() => note.moment,
+    let at = match model.shown_note() {
+        Some(note) if !model.shows_violation_band() => note.moment,
         _ => run.playhead,
     };
-    let before = story.notes().iter().map(|note| note.moment).rfind(|moment| *moment < at);
+    let before = model.telling.notes().iter().map(|note| note.moment).rfind(|moment| *moment < at);
     let from = before.unwrap_or_default();
     let told = told_messages(&**run.player.borrow(), &cast, from.min(at), at);
 
@@ -302,14 +257,15 @@ fn lit(model: &Model) -> (Vec<NodeId>, Vec<MessageView>) {
     (nodes, told)
 }
 
-fn facts(run: &Run) -> GalleryFacts {
-    let lesson = lesson(run.edited());
-    let is_exercise = run.edited().base.and_then(catalog::entry).is_some_and(|one| one.is_exercise);
-    GalleryFacts {
-        lesson,
-        source: run.edited().base.and_then(catalog::source),
-        experiment: run.edited().base.and_then(catalog::experiment_story),
-        is_exercise,
+fn facts(scenario: &Scenario) -> Facts {
+    Facts {
+        lesson: lesson(scenario),
+        source: scenario.base.and_then(catalog::source),
+        experiment: scenario.base.and_then(catalog::experiment_story),
+        is_exercise: entry_of(scenario).is_some_and(|entry| entry.is_exercise),
+        is_experiment_open: is_experiment_open(scenario),
+        is_told_by_timeline: is_told_by_timeline(scenario),
+        is_found: scenario.story.is_found(),
     }
 }
 
@@ -324,12 +280,8 @@ fn is_experiment_open(script: &Scenario) -> bool {
     })
 }
 
-/// Returns the "Your run" tag with the number of rules that the user turned off; empty if the run
-/// is the author's.
-fn tag(run: &Run, narration: &Narration, switched: &[&'static str]) -> LocalizedText {
-    if narration.difference.is_none() {
-        return LocalizedText::default();
-    }
+/// Returns the "Your run" tag with the number of rules that the user turned off.
+fn tag(run: &Run, switched: &[&'static str]) -> LocalizedText {
     let rules = run.cluster.params.iter().filter(|param| switched.contains(&param.spec.key));
     words::your_run(rules.filter(|rule| rule.is_off(run.scenario.params.get(&rule.spec))).count())
 }
@@ -349,14 +301,14 @@ fn subject(model: &Model, run: &Run) -> Option<Subject> {
     let opened = if is_for_reader { None } else { model.story.opened.as_ref() };
     let mut subject = Subject::new(told, model.side, all_sides, opened);
     subject.is_endless = model.is_endless();
-    if model.story.highlights_of == Some(model.generation) {
-        subject.highlights = Highlights::clone(&model.story.highlights);
-        let mut earlier = Narration::clone(&model.story.narration);
-        if model.story.is_unexplained {
+    if model.telling.was_told() {
+        subject.highlights = model.telling.told.highlights.clone();
+        let mut earlier = model.telling.told.narration.clone();
+        if model.telling.is_unexplained {
             earlier.violation = None;
         }
         subject.earlier = Some(Rc::new(earlier));
-        subject.explanation = model.story.explanation.clone();
+        subject.explanation = model.telling.told.explanation.clone();
     }
     Some(subject)
 }

@@ -4,8 +4,9 @@ use splitbrain_base::lang::LocalizedText;
 use splitbrain_sim::time::Time;
 use yew::prelude::*;
 
+use crate::state::model::Model;
 use crate::state::msg::Msg;
-use crate::state::story::{StoryMsg, StoryState, ViolationStage};
+use crate::state::story::{StoryMsg, ViolationStage};
 use crate::ui::context::RenderContext;
 use crate::ui::strings::sentences::ms_whole;
 
@@ -19,19 +20,21 @@ pub struct Line<'a> {
 
 /// Returns the notes and the violation in run order. While future events are hidden, the list ends
 /// at the playhead.
-pub fn lines(story: &StoryState) -> Vec<Line<'_>> {
+pub fn lines(model: &Model) -> Vec<Line<'_>> {
+    let story = &model.story;
     let shows_all = !story.hides_future();
-    let notes = story.notes().iter().enumerate();
+    let notes = model.telling.notes().iter().enumerate();
     let mut lines: Vec<Line> = notes
         .filter(|(index, _)| shows_all || Some(*index) <= story.note)
         .map(|(index, note)| Line { note: Some(index), time: note.moment.time, text: &note.text })
         .collect();
-    if let Some(violation) = &story.narration.violation
-        && !story.hides_violation
-        && (shows_all || story.violation != ViolationStage::Ahead)
+    if let Some(violation) = &model.telling.told.narration.violation
+        && !model.hides_violation()
+        && (shows_all || story.progress.violation != ViolationStage::Ahead)
     {
         let at = violation.moment;
-        let place = story.notes().iter().take(lines.len()).filter(|note| note.moment <= at).count();
+        let place =
+            model.telling.notes().iter().take(lines.len()).filter(|note| note.moment <= at).count();
         lines.insert(place, Line { note: None, time: at.time, text: &violation.headline });
     }
     lines
@@ -39,10 +42,10 @@ pub fn lines(story: &StoryState) -> Vec<Line<'_>> {
 
 /// The list, with the present line marked.
 pub fn note_list(context: &RenderContext) -> Html {
-    let ui = context.ui;
-    let story = &context.model.story;
-    let is_broken = story.violation == ViolationStage::Shown;
-    let lines = lines(story).into_iter().map(|Line { note, time, text }| {
+    let RenderContext { ui, model, .. } = *context;
+    let story = &model.story;
+    let is_broken = story.progress.violation == ViolationStage::Shown;
+    let lines = lines(model).into_iter().map(|Line { note, time, text }| {
         let (msg, is_now) = match note {
             Some(index) => (StoryMsg::NotePicked { index }, note == story.note && !is_broken),
             None => (StoryMsg::ReasonShown { step: None }, is_broken),

@@ -16,7 +16,7 @@ pub fn scene_in_band(model: &Model, side: usize) -> Option<&Scene> {
     if story.writing.is_some() {
         return None;
     }
-    story.scenes.get(side)?.iter().find(|scene| Some(scene.note) == story.shown())
+    model.telling.cues.scenes.get(side)?.iter().find(|scene| Some(scene.note) == story.shown())
 }
 
 /// The picture of each side at the current note; `None` if the ordinary pictures apply.
@@ -25,7 +25,7 @@ pub fn of_sides(model: &Model) -> Option<Vec<Rc<Picture>>> {
     let is_lit = is_at_note(model) || story.pointed.is_some() || story.writing.is_some();
     let sides = || model.runs.iter().enumerate();
     let has_scenes = sides().any(|(side, run)| !ended_scenes(model, side, run).is_empty());
-    if !has_scenes && (!is_lit || story.messages.is_empty()) {
+    if !has_scenes && (!is_lit || model.telling.lit.messages.is_empty()) {
         return None;
     }
     Some(sides().map(|(side, run)| Rc::new(picture(model, side, run))).collect())
@@ -33,17 +33,19 @@ pub fn of_sides(model: &Model) -> Option<Vec<Rc<Picture>>> {
 
 fn is_at_note(model: &Model) -> bool {
     let (story, playhead) = (&model.story, model.run().map(|run| run.playhead));
-    let is_there = story.note_now().is_some_and(|note| Some(note.moment) == playhead);
-    story.waits_at_notes && story.approach.is_none() && (story.is_at_violation() || is_there)
+    let is_there = model.note_now().is_some_and(|note| Some(note.moment) == playhead);
+    story.waits_at_notes
+        && story.progress.approach.is_none()
+        && (story.is_at_violation() || is_there)
 }
 
 /// The messages that a generated note names, if playback has stopped at it; else none.
 fn named_by_generated_note(model: &Model, side: usize) -> &[MessageView] {
     let story = &model.story;
-    let is_generated = story.shown_note().is_some_and(|note| !note.by_author);
-    let is_in_band = story.pointed.is_none() && !story.shows_violation_band();
+    let is_generated = model.shown_note().is_some_and(|note| !note.by_author);
+    let is_in_band = story.pointed.is_none() && !model.shows_violation_band();
     let is_stop = side == model.side && is_at_note(model) && is_generated && is_in_band;
-    if is_stop { &story.messages } else { &[] }
+    if is_stop { &model.telling.lit.messages } else { &[] }
 }
 
 /// The scenes at whose end playback has stopped. A figure shows a question with its answer.
@@ -51,11 +53,11 @@ fn ended_scenes<'a>(model: &'a Model, side: usize, run: &Run) -> Vec<&'a Scene> 
     let story = &model.story;
     let mut scenes = Vec::new();
     if model.layer() != Layer::Full {
-        scenes.extend(story.scenes.get(side).into_iter().flatten());
-    } else if story.waits_at_notes && story.pointed.is_none() && !story.shows_violation_band() {
+        scenes.extend(model.telling.cues.scenes.get(side).into_iter().flatten());
+    } else if story.waits_at_notes && story.pointed.is_none() && !model.shows_violation_band() {
         scenes.extend(scene_in_band(model, side));
     }
-    scenes.retain(|scene| story.approach.is_none() && scene.ends_at(run.playhead));
+    scenes.retain(|scene| story.progress.approach.is_none() && scene.ends_at(run.playhead));
     scenes
 }
 
@@ -63,7 +65,7 @@ fn picture(model: &Model, side: usize, run: &Run) -> Picture {
     let (story, player) = (&model.story, run.player.borrow());
     let mut picture = player.picture(run.playhead);
     if side == model.side && story.pointed.is_some() {
-        keep_delivered(&mut picture, &story.messages, run.playhead);
+        keep_delivered(&mut picture, &model.telling.lit.messages, run.playhead);
     }
     keep_delivered(&mut picture, named_by_generated_note(model, side), run.playhead);
     for scene in ended_scenes(model, side, run) {

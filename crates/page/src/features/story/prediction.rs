@@ -20,7 +20,7 @@ pub fn is_attended(model: &Model) -> bool {
 pub fn offered(model: &Model) -> Option<&Asked> {
     let asked = asked_at(model, model.run()?.playhead.time)?;
     let may_wait = is_attended(model) || !model.playback.is_playing();
-    let is_shown = model.story.note == Some(asked.note) && model.story.approach.is_none();
+    let is_shown = model.story.note == Some(asked.note) && model.story.progress.approach.is_none();
     (may_wait && is_shown).then_some(asked)
 }
 
@@ -40,9 +40,9 @@ fn asked_at(model: &Model, time: Time) -> Option<&Asked> {
         return None;
     }
 
-    let story = &model.story;
-    let is_then = |it: &&Asked| story.notes().get(it.note).is_some_and(|it| it.moment.time == time);
-    story.predictions.iter().find(is_then)
+    let is_then =
+        |it: &&Asked| model.telling.notes().get(it.note).is_some_and(|it| it.moment.time == time);
+    model.telling.cues.predictions.iter().find(is_then)
 }
 
 /// The index of the choice that the reader has picked at the question with this index.
@@ -69,7 +69,7 @@ pub fn pick(model: &mut Model, choice: usize) -> Vec<Cmd> {
     announcement.extend(why_uncounted(pick).map(|why| format!(" {}", why.get(lang))));
     model.notices.announcement = announcement;
     model.story.pick = Some(pick);
-    model.story.reading = None;
+    model.story.progress.reading = None;
     model.story.settling_ms = 0.0;
     model.playback.hold();
 

@@ -50,7 +50,7 @@ pub fn choices(context: &RenderContext) -> Html {
 /// The words of the band at a prediction: its question, or what is said of the reader's pick.
 pub fn question(context: &RenderContext, asked: &Asked) -> Html {
     let RenderContext { ui, model, .. } = *context;
-    let question = model.story.note_now().map(|note| context.named(&note.text)).unwrap_or_default();
+    let question = model.note_now().map(|note| context.named(&note.text)).unwrap_or_default();
     let Some(pick) = picked(model, asked.note) else {
         return html! {
             <p data-scroll="y">
@@ -78,9 +78,10 @@ pub fn question(context: &RenderContext, asked: &Asked) -> Html {
 /// playback does not wait.
 pub fn answer(context: &RenderContext) -> Option<Html> {
     let RenderContext { ui, model, .. } = *context;
-    let (story, shown) = (&model.story, model.story.shown()?);
-    let passed = if model.playback.is_unattended { story.prediction_of(shown) } else { None };
-    let asked = passed.or_else(|| story.prediction_of(shown.checked_sub(1)?))?;
+    let shown = model.story.shown()?;
+    let passed =
+        if model.playback.is_unattended { model.telling.prediction_of(shown) } else { None };
+    let asked = passed.or_else(|| model.telling.prediction_of(shown.checked_sub(1)?))?;
 
     let label = context.named(&asked.prediction.right()?.label);
     let text = text!(ui.lang, "Answer: {label}.", "答案：{label}。");

@@ -6,20 +6,22 @@ use splitbrain_presentation::refusal::{Rule, RuleSwitch};
 use yew::prelude::*;
 
 use crate::state::edits::EditMsg;
-use crate::state::story::StoryState;
+use crate::state::model::Model;
 use crate::ui::context::RenderContext;
 
 /// The switch of the rule that the present note names, and the event of its refusal.
-pub fn offered(story: &StoryState) -> Option<(RuleSwitch, u32)> {
-    let highlight = if story.shows_answer() {
+pub fn offered(model: &Model) -> Option<(RuleSwitch, u32)> {
+    let highlight = if model.shows_answer() {
         // A lesson has a next step of its own.
-        if story.explanation.as_ref()?.point.is_some() || story.answer.as_ref()?.note.by_author {
+        if model.telling.told.explanation.as_ref()?.point.is_some()
+            || model.telling.answer()?.note.by_author
+        {
             return None;
         }
-        story.key_step()?
+        model.key_step()?
     } else {
-        let note = story.note_now().filter(|note| !note.by_author)?;
-        let latest = story.highlights.until(note.moment.applied).iter().rev();
+        let note = model.note_now().filter(|note| !note.by_author)?;
+        let latest = model.telling.told.highlights.until(note.moment.applied).iter().rev();
         latest.take_while(|it| it.moment() == note.moment).find(|it| refusal_of(it).is_some())?
     };
     match refusal_of(highlight)?.rule {
@@ -30,11 +32,11 @@ pub fn offered(story: &StoryState) -> Option<(RuleSwitch, u32)> {
 
 pub fn button(context: &RenderContext) -> Html {
     let RenderContext { ui, model, run, .. } = *context;
-    let Some((switch, event)) = offered(&model.story) else { return Html::default() };
+    let Some((switch, event)) = offered(model) else { return Html::default() };
     let rule = ui.t(Rule::Switch(switch).title(&run.cluster));
     let title = text!(ui.lang, "Replays this step without “{rule}”", "关闭“{rule}”，重放这一步");
     // An ending that gives its own reason does not name the rule.
-    let label = if model.story.shows_answer() {
+    let label = if model.shows_answer() {
         text!(ui.lang, "Turn off “{rule}”", "关闭“{rule}”")
     } else {
         text!(ui.lang, "Turn the rule off", "关闭这条规则")

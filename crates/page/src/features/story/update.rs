@@ -50,8 +50,9 @@ pub(crate) fn play_back(model: &mut Model, msg: PlaybackMsg) -> Vec<Cmd> {
 /// Whether play follows the schedule of the story. An endless run goes on after it in plain time.
 pub(crate) fn is_paced(model: &Model) -> bool {
     let story = &model.story;
-    let is_past = model.run().is_some_and(|run| run.playhead.time >= story.schedule.end);
-    let runs_on = model.is_endless() && is_past && story.reading.is_none();
+    let is_past =
+        model.run().is_some_and(|run| run.playhead.time >= model.telling.told.schedule.end);
+    let runs_on = model.is_endless() && is_past && story.progress.reading.is_none();
     !runs_on || story.settling_ms > 0.0
 }
 
@@ -65,15 +66,17 @@ pub fn remember(model: &mut Model) -> Vec<Cmd> {
     let script = run.edited();
     let is_done = match catalog::challenge_of(script) {
         Some((entry, challenge)) => {
-            let broken = story.narration.violation.as_ref().map(|violation| violation.property);
-            let is_broken = story.violation != ViolationStage::Ahead
+            let broken =
+                model.telling.told.narration.violation.as_ref().map(|violation| violation.property);
+            let is_broken = story.progress.violation != ViolationStage::Ahead
                 && broken == run.cluster.index_of(challenge.property);
             let judged = || judge(challenge, &(entry.make)(), script, true);
             is_broken && !catalog::is_answer(entry, script) && judged() == ChallengeStatus::Met
         }
-        None if story.facts.is_exercise => false,
+        None if model.telling.facts().is_exercise => false,
         None => {
-            story.note.is_some_and(|note| note + 1 == story.notes().len()) && !story.is_changed()
+            story.note.is_some_and(|note| note + 1 == model.telling.notes().len())
+                && !model.telling.is_changed()
         }
     };
     match script.base {
@@ -177,7 +180,7 @@ fn pick_pace(model: &mut Model, choice: PaceChoice) {
         PaceChoice::Constant => model.playback.speed = SPEED_NORMAL,
     }
     if !story.waits_at_notes {
-        (story.reading, story.settling_ms) = (None, 0.0);
+        (story.progress.reading, story.settling_ms) = (None, 0.0);
     }
 }
 
@@ -196,17 +199,18 @@ pub(crate) fn switch_presentation(model: &mut Model) -> Vec<Cmd> {
 }
 
 fn go_to_end(model: &mut Model) {
-    let end = model.story.schedule.end;
+    let Some(run) = model.run() else { return };
+    let end = if model.telling.was_told() { model.telling.told.schedule.end } else { run.until() };
     playback::update::seek(model, end);
     model.playback.pause();
-    model.story.reading = None;
-    model.story.note = model.story.notes().len().checked_sub(1);
+    model.story.progress.reading = None;
+    model.story.note = model.telling.notes().len().checked_sub(1);
 }
 
 /// Leaves a note or a violation and plays on, and otherwise toggles playback.
 fn go_on(model: &mut Model) {
     model.playback.stops_at_note = false;
-    if model.story.reading.take().is_some() {
+    if model.story.progress.reading.take().is_some() {
         // Going on from the last note ends the story; it does not start it again.
         if !(model.playback.is_playing() && model.is_story_over()) {
             play(model);
@@ -220,21 +224,21 @@ fn go_on(model: &mut Model) {
 
 /// Plays to the next note and stops there. On the way to a note, it skips the rest of that way.
 fn continue_to_note(model: &mut Model) {
-    let is_on_way = model.playback.is_playing() && model.story.reading.take().is_none();
+    let is_on_way = model.playback.is_playing() && model.story.progress.reading.take().is_none();
     let waits = model.story.waits_at_notes;
     if is_on_way && waits {
         step_note(model, 1);
     } else if is_on_way {
         playback::update::update(model, PlaybackMsg::NoteStepped { notes: 1 });
     } else if model.story.is_at_violation() || !model.is_story_over() {
-        model.story.reading = None;
+        model.story.progress.reading = None;
         if waits {
             play(model);
         } else {
             playback::update::update(model, PlaybackMsg::Played);
         }
         // Leaving a violation may show the note that it has hidden.
-        if model.story.reading.is_none() {
+        if model.story.progress.reading.is_none() {
             model.playback.stops_at_note = true;
             return;
         }
@@ -243,7 +247,7 @@ fn continue_to_note(model: &mut Model) {
 }
 
 fn stop_at_note(model: &mut Model) {
-    model.story.reading = None;
+    model.story.progress.reading = None;
     model.playback.hold();
 }
 
@@ -252,7 +256,7 @@ fn play(model: &mut Model) {
         leave_violation(model);
     }
     // A note that the violation has hidden may be the last one.
-    if model.story.reading.is_none() && model.is_story_over() {
+    if model.story.progress.reading.is_none() && model.is_story_over() {
         rewind(model);
     }
     start_frames(model);
@@ -268,12 +272,12 @@ fn start_frames(model: &mut Model) {
 /// Marks the violation as passed, and returns the playhead to it from its explanation. If the story
 /// ends there, shows the last note with its next steps.
 fn leave_violation(model: &mut Model) {
-    model.story.violation = ViolationStage::Passed;
-    let Some(moment) = model.story.violation_stop() else { return };
+    model.story.progress.violation = ViolationStage::Passed;
+    let Some(moment) = model.violation_stop() else { return };
     model.move_playhead(moment);
-    let here = model.story.notes().iter().rposition(|note| note.moment.applied == moment.applied);
+    let here = model.telling.notes().iter().rposition(|note| note.moment.applied == moment.applied);
     match here {
-        Some(last) if last + 1 == model.story.notes().len() => read(model, last, moment),
+        Some(last) if last + 1 == model.telling.notes().len() => read(model, last, moment),
         Some(_) => model.story.note = here,
         None => {}
     }
@@ -283,14 +287,14 @@ fn rewind(model: &mut Model) {
     model.rewind();
     model.story.note = None;
     model.story.pick = None;
-    model.story.has_seen_reasons = false;
-    model.story.reading = None;
-    model.story.violation = ViolationStage::Ahead;
+    model.story.progress.has_seen_reasons = false;
+    model.story.progress.reading = None;
+    model.story.progress.violation = ViolationStage::Ahead;
 }
 
 fn next_frame(model: &mut Model, now_ms: f64) -> Vec<Cmd> {
     let passed_ms = model.playback.begin_frame(now_ms);
-    if model.story.told != Some(model.generation) {
+    if !model.telling.is_told() {
         return vec![Cmd::Simulate];
     }
     if model.story.settling_ms > 0.0 {
@@ -299,7 +303,7 @@ fn next_frame(model: &mut Model, now_ms: f64) -> Vec<Cmd> {
             model.playback.pause();
         }
     } else if !is_reading(model, passed_ms) {
-        if let Some(approach) = &mut model.story.approach {
+        if let Some(approach) = &mut model.story.progress.approach {
             approach.watched_ms += passed_ms;
         }
         advance(model, passed_ms);
@@ -312,10 +316,10 @@ fn next_frame(model: &mut Model, now_ms: f64) -> Vec<Cmd> {
 /// The time that the playhead reaches in `passed_ms`, up to the next stop; `None` while it waits.
 pub fn time_after(model: &Model, passed_ms: f64) -> Option<Time> {
     let story = &model.story;
-    if story.told != Some(model.generation) || story.settling_ms > 0.0 {
+    if !model.telling.is_told() || story.settling_ms > 0.0 {
         return None;
     }
-    if story.reading.is_some() {
+    if story.progress.reading.is_some() {
         return time_during_note(model, passed_ms);
     }
     Some(match reach(model, model.run()?.playhead, passed_ms) {
@@ -328,38 +332,41 @@ pub fn time_after(model: &Model, passed_ms: f64) -> Option<Time> {
 /// next stop at most, and not into the scene of a note that leads it.
 fn time_during_note(model: &Model, passed_ms: f64) -> Option<Time> {
     let story = &model.story;
-    let is_generated = story.note_now().is_some_and(|note| !note.by_author);
+    let is_generated = model.note_now().is_some_and(|note| !note.by_author);
     let waits = story.pointed.is_some() || model.reduced_motion();
     if !is_generated || waits {
         return None;
     }
     let now = model.run()?.playhead;
     let stop = match next_stop(model, now) {
-        Some((Stop::Note(index), _)) if leads_scene(&story.narration, index) => return None,
+        Some((Stop::Note(index), _)) if leads_scene(&model.telling.told.narration, index) => {
+            return None;
+        }
         Some((_, moment)) => moment.time,
-        None => story.schedule.end,
+        None => model.telling.told.schedule.end,
     };
-    let reached = story.schedule.after(now.time, passed_ms).min(Time(stop.us().saturating_sub(1)));
+    let reached = model.telling.told.schedule.after(now.time, passed_ms);
+    let reached = reached.min(Time(stop.us().saturating_sub(1)));
     (reached > now.time).then_some(reached)
 }
 
 /// Advances the current note's reading time, unless the reader hovers over one of its words or
 /// selects text. Returns whether the note holds playback for this frame.
 fn is_reading(model: &mut Model, passed_ms: f64) -> bool {
-    let is_question = model.story.note_now().is_some_and(|note| note.is_question());
-    let is_prediction = model.story.note.and_then(|it| model.story.prediction_of(it)).is_some();
+    let is_question = model.note_now().is_some_and(|note| note.is_question());
+    let is_prediction = model.story.note.and_then(|it| model.telling.prediction_of(it)).is_some();
     // Whoever has changed the run wants to see the change, and not the author's questions again.
-    let is_changed = model.story.narration.difference.is_some();
+    let is_changed = model.telling.told.narration.difference.is_some();
     let is_skipped = if is_prediction { !prediction::is_attended(model) } else { is_changed };
     let waits = is_question && !is_skipped || model.reduced_motion();
     let factor = model.story.pace.factor();
     let is_held = model.story.pointed.is_some() || model.story.selects_text;
-    let Some(reading) = &mut model.story.reading else { return false };
+    let Some(reading) = &mut model.story.progress.reading else { return false };
     if !is_held && !waits {
         reading.passed_ms += passed_ms * factor;
     }
     if reading.passed_ms >= reading.total_ms {
-        model.story.reading = None;
+        model.story.progress.reading = None;
     }
     true
 }
@@ -372,10 +379,10 @@ enum Reach {
 }
 
 fn reach(model: &Model, now: Moment, passed_ms: f64) -> Reach {
-    let end = model.story.schedule.end;
+    let end = model.telling.told.schedule.end;
     // With reduced motion each step shows the next stop.
     let jumps = model.reduced_motion();
-    let reached = if jumps { end } else { model.story.schedule.after(now.time, passed_ms) };
+    let reached = if jumps { end } else { model.telling.told.schedule.after(now.time, passed_ms) };
     match next_stop(model, now).filter(|(_, moment)| moment.time <= reached) {
         Some((stop, moment)) => Reach::Stop(stop, moment),
         None if reached >= end && !model.is_endless() => Reach::End(end.max(now.time)),
@@ -396,7 +403,7 @@ fn advance(model: &mut Model, passed_ms: f64) {
         Reach::End(time) => {
             move_to(model, time);
             settle(model);
-            if model.story.schedule.repeats {
+            if model.telling.told.schedule.repeats {
                 model.notices.announcement = words::REPEATS.get(model.settings.lang).to_string();
             }
         }
@@ -413,7 +420,7 @@ fn move_to(model: &mut Model, time: Time) {
 
 /// Stops at a note for as long as it takes to read, less the time for which it has led its scene.
 fn read(model: &mut Model, index: usize, moment: Moment) {
-    let led_ms = match model.story.approach.take() {
+    let led_ms = match model.story.progress.approach.take() {
         Some(approach) if approach.leading == Some(index) => approach.watched_ms,
         _ => 0.0,
     };
@@ -422,15 +429,15 @@ fn read(model: &mut Model, index: usize, moment: Moment) {
     model.story.note = Some(index);
     model.story.pointed = None;
     let Some(run) = model.run() else { return };
-    let Some(note) = model.story.notes().get(index) else { return };
+    let Some(note) = model.telling.notes().get(index) else { return };
     let text = &run.named(&note.text, model.settings.lang);
     let total_ms = 1_000.0 * reading::seconds(text, &run.cluster);
     let is_written = note.by_author;
     let total_ms = if is_written { total_ms } else { total_ms.max(NOTE_MS_MIN) };
-    let count = model.story.notes().len();
+    let count = model.telling.notes().len();
     let lang = model.settings.lang;
     let mut announcement = format!("{}. {text}", reading::position(index, count, lang));
-    let choices = model.story.prediction_of(index).map_or(&[][..], |it| &it.prediction.choices);
+    let choices = model.telling.prediction_of(index).map_or(&[][..], |it| &it.prediction.choices);
     for (number, choice) in (1..).zip(choices) {
         announcement += &format!(" {number}: {}.", run.named(&choice.label, lang));
     }
@@ -438,15 +445,15 @@ fn read(model: &mut Model, index: usize, moment: Moment) {
 
     let left_ms = total_ms - led_ms * model.story.pace.factor();
     let total_ms = if is_written { left_ms.max(1_000.0 * STOP_SECONDS_MIN) } else { left_ms };
-    model.story.reading = Some(Reading { passed_ms: 0.0, total_ms });
+    model.story.progress.reading = Some(Reading { passed_ms: 0.0, total_ms });
 }
 
 fn show_violation(model: &mut Model, moment: Moment) {
     model.move_playhead(moment);
     model.playback.watched_until = model.playback.watched_until.max(moment.time);
-    model.story.violation = ViolationStage::Shown;
-    if model.story.is_at_intended_violation() {
-        model.story.note = model.story.note_at(moment);
+    model.story.progress.violation = ViolationStage::Shown;
+    if model.is_at_intended_violation() {
+        model.story.note = model.note_at(moment);
     }
     settle(model);
 }
@@ -459,23 +466,23 @@ fn settle(model: &mut Model) {
 /// Shows a step of the violation's explanation and moves the playhead to it. `None` returns to the
 /// violation itself.
 fn show_explanation(model: &mut Model, step: Option<usize>) {
-    let Some(violation) = model.story.narration.violation.clone() else { return };
+    let Some(violation) = model.telling.told.narration.violation.clone() else { return };
     model.playback.pause();
     model.story.settling_ms = 0.0;
     let reason = step.and_then(|step| violation.steps.get(step).map(|reason| (step, reason)));
     let (stage, moment) = match reason {
         Some((step, reason)) => (ViolationStage::Explained(step), reason.moment),
-        None => (ViolationStage::Shown, model.story.violation_stop().unwrap_or(violation.moment)),
+        None => (ViolationStage::Shown, model.violation_stop().unwrap_or(violation.moment)),
     };
-    model.story.violation = stage;
-    model.story.has_seen_reasons |= reason.is_some();
+    model.story.progress.violation = stage;
+    model.story.progress.has_seen_reasons |= reason.is_some();
     model.story.answer_stage = AnswerStage::Away;
     model.move_playhead(moment);
 }
 
 /// The step of the explanation that is shown.
 fn explained_step(model: &Model) -> Option<usize> {
-    match model.story.violation {
+    match model.story.progress.violation {
         ViolationStage::Explained(step) => Some(step),
         _ => None,
     }
@@ -483,7 +490,7 @@ fn explained_step(model: &Model) -> Option<usize> {
 
 /// Moves one step through the explanation in the direction of `steps`, stopping at its ends.
 fn step_explanation(model: &mut Model, steps: i32) {
-    let last = model.story.narration.violation.as_ref().map_or(0, |one| one.steps.len() - 1);
+    let last = model.telling.told.narration.violation.as_ref().map_or(0, |one| one.steps.len() - 1);
     let step = explained_step(model).unwrap_or_default();
     let next = step.saturating_add_signed(steps.signum() as isize).min(last);
     show_explanation(model, Some(next));
@@ -514,7 +521,7 @@ fn step_note(model: &mut Model, notes: i32) {
         return;
     }
     let before = model.story.shown().and_then(|note| note.checked_sub(1));
-    match before.and_then(|index| Some((index, model.story.notes().get(index)?.moment))) {
+    match before.and_then(|index| Some((index, model.telling.notes().get(index)?.moment))) {
         Some((index, moment)) => read(model, index, moment),
         None => rewind(model),
     }
@@ -522,24 +529,24 @@ fn step_note(model: &mut Model, notes: i32) {
 
 /// Shows a note, even if the band of a violation at the same moment would normally replace it.
 fn show_note(model: &mut Model, index: usize) {
-    let Some(moment) = model.story.notes().get(index).map(|note| note.moment) else { return };
+    let Some(moment) = model.telling.notes().get(index).map(|note| note.moment) else { return };
     model.playback.pause();
     model.story.settling_ms = 0.0;
     model.move_playhead(moment);
     model.playback.watched_until = model.playback.watched_until.max(moment.time);
     model.story.note = Some(index);
-    model.story.approach = None;
-    model.story.reading = None;
-    let is_on_violation = model.story.violation_stop() == Some(moment);
-    model.story.violation = ViolationStage::Shown;
-    if !is_on_violation || !model.story.is_at_intended_violation() {
-        model.story.violation = ViolationStage::Passed;
+    model.story.progress.approach = None;
+    model.story.progress.reading = None;
+    let is_on_violation = model.violation_stop() == Some(moment);
+    model.story.progress.violation = ViolationStage::Shown;
+    if !is_on_violation || !model.is_at_intended_violation() {
+        model.story.progress.violation = ViolationStage::Passed;
     }
 }
 
 /// Shows the note with this index among the author's.
 pub(crate) fn show_written_note(model: &mut Model, index: usize) {
-    let mut written = model.story.notes().iter().enumerate().filter(|(_, note)| note.by_author);
+    let mut written = model.telling.notes().iter().enumerate().filter(|(_, note)| note.by_author);
     if let Some((place, _)) = written.nth(index) {
         show_note(model, place);
     }
@@ -559,15 +566,15 @@ pub fn restart(model: &mut Model) {
     let Some(restart) = model.story.restart.take() else { return };
     let until = match restart {
         // The edit changed nothing, so the playhead stays.
-        Restart::AtDifference if !model.story.is_changed() => return,
-        Restart::AtDifference => model.story.narration.difference.unwrap_or(0),
+        Restart::AtDifference if !model.telling.is_changed() => return,
+        Restart::AtDifference => model.telling.told.narration.difference.unwrap_or(0),
         Restart::Here => return read_here(model),
         Restart::At(applied) => applied,
         Restart::AtNote(index) => return show_written_note(model, index),
         Restart::AtEnd => return go_to_end(model),
     };
-    let note = model.story.notes().iter().rposition(|note| note.moment.applied <= until);
-    let place = note.and_then(|index| Some((index, model.story.notes().get(index)?.moment)));
+    let note = model.telling.notes().iter().rposition(|note| note.moment.applied <= until);
+    let place = note.and_then(|index| Some((index, model.telling.notes().get(index)?.moment)));
     match place {
         Some((index, moment)) => read(model, index, moment),
         None => rewind(model),
@@ -583,8 +590,10 @@ fn read_here(model: &mut Model) {
     }
     let Some(at) = model.run().map(|run| run.playhead) else { return };
     let is_here = |moment: Moment| moment.time == at.time && moment <= at;
-    let violation = story.narration.violation.as_ref().map(|violation| violation.moment);
-    let note = story.notes().iter().rposition(|note| is_here(note.moment) && !note.by_author);
+    let violation =
+        model.telling.told.narration.violation.as_ref().map(|violation| violation.moment);
+    let note =
+        model.telling.notes().iter().rposition(|note| is_here(note.moment) && !note.by_author);
     match (violation.filter(|moment| is_here(*moment)), note) {
         (Some(moment), _) => show_violation(model, moment),
         (None, Some(index)) => read(model, index, at),
@@ -595,16 +604,16 @@ fn read_here(model: &mut Model) {
 /// Updates the violation's stage from the playhead: ahead before it, shown at it, and passed after
 /// it.
 pub(crate) fn follow_violation(model: &mut Model, at: Moment) {
-    let Some(violation) = &model.story.narration.violation else { return };
-    let Some(Moment { applied: broken, .. }) = model.story.violation_stop() else {
-        model.story.violation = ViolationStage::Ahead;
+    let Some(violation) = &model.telling.told.narration.violation else { return };
+    let Some(Moment { applied: broken, .. }) = model.violation_stop() else {
+        model.story.progress.violation = ViolationStage::Ahead;
         return;
     };
     // If playback does not stop, the violation stays shown until the next note.
-    let is_latest = model.story.note_now().is_none_or(|note| note.moment.applied <= broken);
+    let is_latest = model.note_now().is_none_or(|note| note.moment.applied <= broken);
     let stays = !model.story.waits_at_notes && is_latest;
     let is_at = |step: usize| violation.steps.get(step).is_some_and(|step| step.moment == at);
-    model.story.violation = match model.story.violation {
+    model.story.progress.violation = match model.story.progress.violation {
         ViolationStage::Explained(step) if is_at(step) => ViolationStage::Explained(step),
         _ if at.applied < broken => ViolationStage::Ahead,
         ViolationStage::Ahead if at.applied == broken => ViolationStage::Shown,

@@ -21,8 +21,8 @@ const BAND: &str = "violation-band";
 
 /// The violation that stops play, or a step of its explanation.
 pub fn violation(context: &RenderContext) -> Html {
-    let story = &context.model.story;
-    match (story.violation, &story.narration.violation) {
+    let model = context.model;
+    match (model.story.progress.violation, &model.telling.told.narration.violation) {
         (ViolationStage::Explained(step), Some(violation)) => explained(context, violation, step),
         (_, Some(violation)) => broken(context, violation),
         (_, None) => Html::default(),
@@ -32,15 +32,16 @@ pub fn violation(context: &RenderContext) -> Html {
 /// Draws the violation at which playback has stopped. The author's note on it stands alone, and so
 /// does the ending if playback has not stopped before it.
 fn broken(context: &RenderContext, violation: &ViolationStory) -> Html {
-    let ui = context.ui;
-    let story = &context.model.story;
+    let RenderContext { ui, model, .. } = *context;
+    let story = &model.story;
 
     let is_here = |note: &&Note| note.by_author && note.moment == violation.moment;
-    let is_ending = story.is_at_ending() && !story.waits_at_notes && story.answer.is_none();
-    let ending = if is_ending { story.note_now() } else { None };
-    let note = ending.or_else(|| story.notes().iter().rfind(is_here));
+    let is_ending =
+        model.is_at_ending() && !story.waits_at_notes && model.telling.answer().is_none();
+    let ending = if is_ending { model.note_now() } else { None };
+    let note = ending.or_else(|| model.telling.notes().iter().rfind(is_here));
 
-    let shows_answer = story.shows_answer()
+    let shows_answer = model.shows_answer()
         && (story.is_at_answer() || !story.waits_at_notes)
         && !context.shows_question();
     let headline = context.named(&violation.headline);
@@ -87,18 +88,19 @@ fn broken(context: &RenderContext, violation: &ViolationStory) -> Html {
 
 /// Draws the buttons beside the note on an intended violation. Continue stays the main one.
 pub fn beside_note(context: &RenderContext) -> Html {
-    let Some(violation) = &context.model.story.narration.violation else { return Html::default() };
+    let Some(violation) = &context.model.telling.told.narration.violation else {
+        return Html::default();
+    };
     html! { <>{ why_and_fix(context, violation) }{ compare(context, violation) }</> }
 }
 
 /// Draws the buttons that explain a violation step by step, and that turn its rule back on.
 pub fn why_and_fix(context: &RenderContext, violation: &ViolationStory) -> Html {
-    let ui = context.ui;
+    let RenderContext { ui, model, .. } = *context;
     let why = StoryMsg::ReasonShown { step: Some(violation.first_step()) };
-    let story = &context.model.story;
-    let is_main = !story.is_at_answer()
-        && !story.is_at_intended_violation()
-        && context.model.changed_lesson().is_none();
+    let is_main = !model.story.is_at_answer()
+        && !model.is_at_intended_violation()
+        && model.changed_lesson().is_none();
     let class = is_main.then_some("primary");
     html! {
         <>

@@ -32,10 +32,9 @@ struct SummaryProps {
 
 pub fn what_happened(context: &RenderContext) -> Html {
     let RenderContext { ui, model, run, .. } = *context;
-    let story = &model.story;
-    let has_rows = story.answer.as_ref().is_some_and(|answer| !answer.rows.is_empty());
-    if !story.shows_answer() || !has_rows {
-        let highlights = story.highlights.summary(run.playhead.applied);
+    let has_rows = model.telling.answer().is_some_and(|answer| !answer.rows.is_empty());
+    if !model.shows_answer() || !has_rows {
+        let highlights = model.telling.told.highlights.summary(run.playhead.applied);
         let texts =
             highlights.iter().map(|it| [context.named(&it.title), context.named(&it.detail)]);
         let texts = texts.collect();

@@ -151,8 +151,8 @@ fn lit_lines(context: &RenderContext, reading: &Reading) -> Vec<u32> {
 /// The rows of the answer without their steps, each at the line of its last step.
 fn outcomes(context: &RenderContext, reading: &Reading) -> Vec<(u32, String)> {
     let model = context.model;
-    let is_told = model.story.highlights_of == Some(model.generation) && model.text.is_current;
-    let (Some(answer), true) = (&model.story.answer, is_told) else { return Vec::new() };
+    let is_told = model.telling.was_told() && model.text.is_current;
+    let (Some(answer), true) = (model.telling.answer(), is_told) else { return Vec::new() };
     let mut outcomes = Vec::new();
     for row in &answer.rows {
         let text = row.what_follows();

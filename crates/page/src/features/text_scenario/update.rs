@@ -230,7 +230,7 @@ pub fn experiment(model: &Model) -> Option<Result<Repetition, Diagnostic>> {
 pub fn show_ending(model: &mut Model) {
     model.playback.pause();
     model.story.restart = Some(Restart::AtEnd);
-    if model.story.told == Some(model.generation) {
+    if model.telling.is_told() {
         story::update::restart(model);
     }
 }
@@ -292,7 +292,7 @@ fn describe(model: &mut Model) -> Result<(), &'static File> {
 fn with_true_notes(model: &Model, whole: ValidScenario) -> ValidScenario {
     let mut scenario = whole.to_scenario();
     scenario.story = valid_part(model, &whole.story);
-    if model.story.is_changed() && has_story_of_gallery(&whole) {
+    if model.telling.is_changed() && has_story_of_gallery(&whole) {
         scenario.story.summary = LocalizedText::default();
     }
     catalog::validate(scenario).unwrap_or(whole)

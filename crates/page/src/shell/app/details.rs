@@ -25,7 +25,7 @@ const TABS: [(Tab, StaticText); 6] = [
 pub fn violation_count(context: &RenderContext) -> Html {
     let count = context.derived.checks.iter().filter(|check| **check == Check::Violated).count();
     html! {
-        if count > 0 && !context.model.story.hides_violation && is_offered(context, Tab::Checks) {
+        if count > 0 && !context.model.hides_violation() && is_offered(context, Tab::Checks) {
             { " " }<span class="violated-count">{ count }</span>
         }
     }

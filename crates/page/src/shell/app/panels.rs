@@ -26,7 +26,8 @@ pub fn header(context: &RenderContext) -> Html {
     let is_own = context.shown_editor().is_some() && !is_of_topic;
     let protocol = if is_own { editor::strings::OWN_PROTOCOL } else { run.cluster.protocol };
     // A sandbox has no original to differ from.
-    let tag = if model.is_sandbox() { "" } else { model.story.tag.get(ui.lang) };
+    let tag = if model.is_sandbox() { None } else { model.telling.tag() };
+    let tag = tag.map_or_default(|tag| tag.get(ui.lang));
     // A question stands above the stage, and the header calls its run a custom one.
     let title = if question::has_heading(context) {
         ui.t(protocol).to_string()

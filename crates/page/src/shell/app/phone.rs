@@ -58,7 +58,7 @@ pub fn page(context: &RenderContext, contexts: &[RenderContext]) -> Html {
     // On a phone, a story is played from its note. Share needs the playhead.
     let plays_by_note = is_phone(context)
         && story.waits_at_notes
-        && !story.notes().is_empty()
+        && !model.telling.notes().is_empty()
         && model.sharing.is_none();
     let has_note_buttons = [Sheet::Cluster, watched].contains(&shown)
         || shown == Sheet::Edits && model.lesson_taken().is_some();

@@ -302,10 +302,10 @@ fn side(run: &Run, playhead: Moment, ending: Json) -> Json {
 
 /// How a side's run ends, as its state and a sentence; `null` until it has been narrated.
 fn ending(model: &Model, side: usize) -> Json {
-    if model.story.told != Some(model.generation) {
+    if !model.telling.is_told() {
         return Json::Null;
     }
-    let Some(ending) = model.story.endings.get(side) else {
+    let Some(ending) = model.telling.told.endings.get(side) else {
         return Json::Null;
     };
     Json::object(vec![

@@ -40,7 +40,7 @@ fn a_link_opens_at_its_end_or_at_its_violation() {
 #[test]
 fn each_row_leads_to_its_step_and_one_button_plays_from_the_start() {
     let page = Page::visit(&format!("#{BLOCKED}"));
-    let answer = page.model().story.answer.clone().expect("an answer");
+    let answer = page.model().telling.answer().cloned().expect("an answer");
     assert_eq!(page.document().count(".answer-rows .when"), answer.rows.len());
     assert_eq!(page.document().count(".answer-rows .here"), 0);
     let moment = answer.rows.last().expect("a row").moment;
@@ -64,7 +64,7 @@ fn no_step_is_folded_and_a_fold_opens_within_its_row() {
     assert_eq!((steps.matches("crashes").count(), steps.matches("restarts").count()), (5, 5));
     assert_eq!(page.document().count(".answer-rows .routine"), 0);
 
-    let rows = page.model().story.answer.clone().expect("an answer").rows.clone();
+    let rows = page.model().telling.answer().cloned().expect("an answer").rows.clone();
     let folded = |row: &Row| row.lines.iter().filter(|line| line.is_folded).count();
     let row = rows.iter().position(|row| folded(row) > 0).expect("a fold");
     assert_eq!(
@@ -132,10 +132,10 @@ fn an_edit_has_its_note_before_the_run_is_narrated() {
     ] {
         super::update(&mut model, FaultMsg::FaultInjected { fault }.into());
         narrator::sync(&mut model, &mut None, None, &|| false);
-        let (_, text) = model.story.edit_note.clone().expect(note);
+        let text = model.telling.edit_note.clone().expect(note);
         assert!(text.en.starts_with(note), "{}", text.en);
         send(&mut model, PlaybackMsg::Paused);
-        assert_eq!(model.story.edit_note, None);
+        assert_eq!(model.telling.edit_note, None);
     }
 }
 

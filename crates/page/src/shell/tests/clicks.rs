@@ -39,7 +39,7 @@ fn crash_after_decision(page: &Page) {
 
 pub fn notes(page: &Page) -> String {
     let model = page.model();
-    Vec::from_iter(model.story.notes().iter().map(|note| note.text.en.as_str())).join("\n")
+    Vec::from_iter(model.telling.notes().iter().map(|note| note.text.en.as_str())).join("\n")
 }
 
 #[test]
@@ -137,7 +137,7 @@ fn the_same_crash_in_paxos_commit_ends_with_an_outcome_for_each_side() {
 fn the_answer_of_a_comparison_comes_when_its_slowest_side_has_its_outcome() {
     let faults = "30074ud0-1-2.30074ud0-2-2.30074uc0.100c2";
     let page = Page::open(&format!("commit?n=2&beside=paxoscommit&until=400&f={faults}"));
-    let answer = page.model().story.answer.clone().expect("an answer");
+    let answer = page.model().telling.answer().cloned().expect("an answer");
     assert!(answer.outcomes[1].en.contains("committed"), "{answer:?}");
     assert!(answer.moment().time > Time::from_ms(245), "{answer:?}");
 }

@@ -53,7 +53,7 @@ fn continue_stops_at_the_next_note_and_play_does_not() {
         assert_eq!(page.model().story.note, Some(first + 1));
         page.send(PlaybackMsg::Played);
         page.wait_until(|model| {
-            model.story.note_now().is_some_and(|it| it.is_question()) || model.is_story_over()
+            model.note_now().is_some_and(|it| it.is_question()) || model.is_story_over()
         });
         assert!(page.model().story.note > Some(first + 1));
     }

@@ -31,7 +31,7 @@ const CHOICES: &str = ".predict button";
 const UNCOUNTED: &str = ".told-note .uncounted";
 
 fn go_to_question(page: &Page) {
-    let index = page.model().story.predictions[0].note;
+    let index = page.model().telling.cues.predictions[0].note;
     page.send(StoryMsg::NotePicked { index });
 }
 
@@ -67,7 +67,7 @@ fn go_to_last_note(page: &Page) {
 
 fn pick_right(page: &Page) {
     go_to_question(page);
-    let choices = page.model().story.predictions[0].prediction.choices.clone();
+    let choices = page.model().telling.cues.predictions[0].prediction.choices.clone();
     let choice = choices.iter().position(|it| it.is_right).expect("a right choice");
     page.send(StoryMsg::ChoicePicked { choice });
 }
@@ -512,11 +512,12 @@ fn enter_leads_through_why_to_the_ending_and_escape_leaves_why() {
         while !page.model().story.is_at_violation() {
             page.send(PlaybackMsg::NoteStepped { notes: 1 });
         }
-        let is_explained = || matches!(page.model().story.violation, ViolationStage::Explained(_));
+        let is_explained =
+            || matches!(page.model().story.progress.violation, ViolationStage::Explained(_));
         page.press("Enter");
         assert!(is_explained(), "{id}");
         page.press("Escape");
-        assert_eq!(page.model().story.violation, ViolationStage::Shown, "{id}");
+        assert_eq!(page.model().story.progress.violation, ViolationStage::Shown, "{id}");
 
         page.send(StoryMsg::ReasonShown { step: Some(0) });
         for _ in 0..40 {
@@ -581,8 +582,8 @@ fn a_changed_run_offers_no_choices_because_it_may_not_show_their_answer() {
     go_to_question(&page);
     page.pick(Tool::Crash);
     page.send(SelectionMsg::NodeClicked { node: NodeId(0), at: None });
-    assert!(page.model().story.is_changed());
-    assert!(page.model().story.predictions.is_empty());
+    assert!(page.model().telling.is_changed());
+    assert!(page.model().telling.cues.predictions.is_empty());
 }
 
 #[test]
@@ -614,7 +615,7 @@ fn take_at_random(lesson: Lesson, seed: u64) {
     let mut chance = Chance::new(seed);
     let page = Page::open(lesson.id);
     let (asked, notes) =
-        (page.model().story.predictions[0].clone(), page.model().story.notes().to_vec());
+        (page.model().telling.cues.predictions[0].clone(), page.model().telling.notes().to_vec());
     let asked_at = notes[asked.note].moment.time;
     page.send(StoryMsg::NotePicked { index: chance.between(0, asked.note as u64) as usize });
     page.send(StoryMsg::AllShown);
@@ -639,12 +640,12 @@ fn take_at_random(lesson: Lesson, seed: u64) {
             _ => page.send(PlaybackMsg::NoteStepped { notes: 1 }),
         }
         let model = page.model();
-        let band = if offered(&model).is_some() { None } else { model.story.shown_note() };
+        let band = if offered(&model).is_some() { None } else { model.shown_note() };
         has_shown |= band.is_some_and(|note| {
             note != &notes[asked.note] && answers.iter().any(|it| plain(&note.text.en).contains(it))
         });
         let reached = band.map_or(Time::ZERO, |it| it.moment.time).max(page.run().playhead.time);
-        is_innocent &= reached <= asked_at && !model.story.is_changed();
+        is_innocent &= reached <= asked_at && !model.telling.is_changed();
     }
 
     let (counts, context) = (right_pick_counts(&page), format!("{}, seed {seed}", lesson.id));

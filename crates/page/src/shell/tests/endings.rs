@@ -55,11 +55,11 @@ fn crash(model: &mut Model, node: NodeId) {
 }
 
 fn last_note(model: &Model) -> String {
-    model.story.notes().last().map(|note| note.text.en.clone()).unwrap_or_default()
+    model.telling.notes().last().map(|note| note.text.en.clone()).unwrap_or_default()
 }
 
 fn states(model: &Model) -> Vec<EndState> {
-    model.story.endings.iter().map(|ending| ending.settling.state).collect()
+    model.telling.told.endings.iter().map(|ending| ending.settling.state).collect()
 }
 
 fn play_for(model: &mut Model, frames: u32) {
@@ -84,7 +84,7 @@ fn a_crash_plays_out_and_its_link_and_undo_keep_their_lengths() {
     let shared = opened_at(&current_link(&model).expect("a link"), 0);
     assert_eq!((shared.trace_hash(), last_note(&shared)), (model.trace_hash(), last_note(&model)));
     play_for(&mut model, 1_500);
-    assert!(model.story.is_at_ending() && model.is_story_over());
+    assert!(model.is_at_ending() && model.is_story_over());
     send(&mut model, EditMsg::Undone);
     assert_eq!(run(&model).until(), before);
 }
@@ -163,7 +163,7 @@ fn a_hosts_crash_of_the_leader_ends_with_a_new_one_also_in_its_link() {
     let crash = host_events::fault(&model, r#"{"at_us": 115244, "crash": {"node": "S1"}}"#);
     send(&mut model, crash.expect("a fault"));
     assert_eq!((states(&model), model.playback.is_playing()), (vec![EndState::Settled], false));
-    assert_matches(&model.story.endings[0].text.en, "S[23] is the leader, and ");
+    assert_matches(&model.telling.told.endings[0].text.en, "S[23] is the leader, and ");
     let shared = opened_at(&current_link(&model).expect("a link"), 0);
     assert_eq!(shared.trace_hash(), model.trace_hash());
 }
@@ -212,7 +212,7 @@ mod thorough {
                 ending.is_some_and(|ending| note.contains(&ending.text.en))
             };
             let is_told = match entry.answer.en {
-                _ if !model.story.is_changed() => true,
+                _ if !model.telling.is_changed() => true,
                 "" => model.runs.iter().any(tells),
                 answer => note == answer,
             };

@@ -24,28 +24,28 @@ fn typed(text: &str) -> Model {
 fn one_click_at_a_refusal_shows_what_its_rule_prevents() {
     let mut model =
         typed(include_str!("../../../../../tests/explanations/stale-candidate.scenario"));
-    let (switch, event) = rule_switch::offered(&model.story).expect("an offer at the ending");
-    let rows = &model.story.answer.as_ref().expect("an answer").rows;
+    let (switch, event) = rule_switch::offered(&model).expect("an offer at the ending");
+    let rows = &model.telling.answer().expect("an answer").rows;
     let mut told = rows.iter().flat_map(|row| &row.lines).filter(|line| !line.is_folded);
     assert!(told.any(|line| line.moment.applied == event + 1));
     send(&mut model, PlaybackMsg::SoughtToEvent { event });
-    assert_eq!((switch.key, rule_switch::offered(&model.story)), ("newer", Some((switch, event))));
+    assert_eq!((switch.key, rule_switch::offered(&model)), ("newer", Some((switch, event))));
     send(&mut model, EditMsg::RuleTurnedOff { switch, event });
     assert!(model.playback.is_playing() && run(&model).playhead.applied <= event);
-    let violation = model.story.narration.violation.as_ref().expect("a violation");
+    let violation = model.telling.told.narration.violation.as_ref().expect("a violation");
     assert!(violation.reason.en.contains("Election restriction"), "{}", violation.reason.en);
 }
 
 #[test]
 fn playback_ends_before_the_aftermath() {
     let mut model = typed(include_str!("../../../../../tests/explanations/failover.scenario"));
-    let violation = model.story.answer.as_ref().and_then(|it| it.violation).expect("a violation");
+    let violation = model.telling.answer().and_then(|it| it.violation).expect("a violation");
     send(&mut model, PlaybackMsg::SoughtTo { time: violation.time + 1 });
     send(&mut model, PlaybackMsg::Played);
     for frame in 0..200 {
         send(&mut model, PlaybackMsg::FrameArrived { now_ms: f64::from(frame) * 100.0 });
     }
-    assert!(!model.playback.is_playing() && model.story.is_at_ending());
+    assert!(!model.playback.is_playing() && model.is_at_ending());
     assert!(run(&model).playhead.time.since(violation.time) < 100_000);
 }
 
@@ -56,8 +56,9 @@ fn a_violation_gets_its_causes_when_the_code_for_reruns_has_loaded() {
     run(&model).player.borrow_mut().advance(u32::MAX);
     follow_simulation(&mut model);
     narrator::sync(&mut model, &mut None, None, &|| true);
-    let has_rule =
-        |model: &Model| Some(model.story.narration.violation.as_ref()?.rule_step().is_some());
+    let has_rule = |model: &Model| {
+        Some(model.telling.told.narration.violation.as_ref()?.rule_step().is_some())
+    };
     assert_eq!(has_rule(&model), Some(false));
     send(&mut model, PlaybackMsg::Paused);
     assert_eq!(has_rule(&model), Some(true));
@@ -66,7 +67,7 @@ fn a_violation_gets_its_causes_when_the_code_for_reruns_has_loaded() {
 #[test]
 fn a_run_that_is_not_narrated_yet_shows_no_note_of_the_previous_one() {
     let mut model = opened_with(Options::default(), "lock.fencing");
-    assert!(model.story.narration.violation.is_some());
+    assert!(model.telling.told.narration.violation.is_some());
     super::update(&mut model, EditMsg::RulesFixed.into());
     let mut unfinished = None;
     while unfinished.is_none() {
@@ -74,5 +75,5 @@ fn a_run_that_is_not_narrated_yet_shows_no_note_of_the_previous_one() {
         follow_simulation(&mut model);
         narrator::sync(&mut model, &mut unfinished, None, &|| false);
     }
-    assert!(model.story.notes().is_empty() && model.story.narration.violation.is_none());
+    assert!(model.telling.notes().is_empty() && model.telling.told.narration.violation.is_none());
 }

@@ -107,7 +107,7 @@ fn a_crack_opens_its_cut_which_follows_a_change_of_its_time() {
 #[test]
 fn the_words_of_a_fault_open_it_and_those_of_a_request_do_not() {
     let page = Page::visit("#paxos?until=300&q=5-0-blue&f=8d0-3-1.20b0-4.90c2");
-    let answer = page.model().story.answer.clone().expect("an answer");
+    let answer = page.model().telling.answer().cloned().expect("an answer");
     let mut opened = Vec::new();
     for row in &answer.rows {
         page.send(StoryMsg::AnswerFollowed { moment: row.begins });
@@ -171,7 +171,7 @@ fn a_crash_before_sending_is_a_verb_that_comes_back_with_its_drops() {
     set(c1, Time::from_ms(20));
     let (faults, hash) = (page.run().scenario.faults.clone(), page.model().trace_hash());
     assert_eq!((verbs(&page), faults.len()), (vec!["crash before it sends".into()], 3));
-    let told = Vec::from_iter(page.model().story.notes().iter().map(|it| it.text.en.clone()));
+    let told = Vec::from_iter(page.model().telling.notes().iter().map(|it| it.text.en.clone()));
     assert!(told.concat().contains("before it sends Commit"), "{told:?}");
 
     let at = faults[0].at;

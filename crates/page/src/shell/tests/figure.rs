@@ -60,7 +60,7 @@ fn each_note_stays_for_its_reading_time_also_in_a_loop() {
     let mut model = figure("paxos.crash", Options { looped: true, ..Options::default() });
     update(&mut model, Msg::Playback(PlaybackMsg::Played));
     let shown = watch(&mut model);
-    let count = figure_notes::stops(&model.story.narration).len();
+    let count = figure_notes::stops(&model.telling.told.narration).len();
     assert!(shown.len() > count, "{shown:?}");
     for (note, ms) in &shown[..count] {
         let needed_ms = 1_000.0 * reading::seconds(note, &run(&model).cluster);
@@ -83,7 +83,7 @@ fn the_play_button_tells_the_written_notes_once_from_the_beginning() {
         assert_eq!(shown.join(" "), Vec::from_iter(written).join(" "));
     }
     // The event `note` counts the generated ones too.
-    assert!(figure(&own, Options::default()).story.notes().len() > 4);
+    assert!(figure(&own, Options::default()).telling.notes().len() > 4);
 }
 
 #[test]

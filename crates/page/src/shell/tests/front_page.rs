@@ -133,7 +133,7 @@ fn a_click_crashes_a_server_and_the_run_plays_out_in_place() {
         cmds.extend(frame(&mut model, ms));
     }
     assert!(model.is_story_over() && !model.playback.is_playing());
-    let notes: Vec<&str> = model.story.notes().iter().map(|note| note.text.en.as_str()).collect();
+    let notes: Vec<&str> = model.telling.notes().iter().map(|note| note.text.en.as_str()).collect();
     assert!(notes.iter().any(|note| note.contains("You crash S1")), "{notes:?}");
     assert_eq!(model.place, Place::Start);
     assert!(!cmds.iter().any(|cmd| matches!(cmd, Cmd::Append { .. } | Cmd::AddEntry)));

@@ -390,7 +390,7 @@ mod thorough {
     fn a_reload_stays_at_an_ending_that_shares_its_moment_with_another_note() {
         let page = Page::open("write");
         type_text(&page, "scenario commit\nwait 20ms\npause R1");
-        assert!(matches!(page.model().story.notes(), [.., a, b] if a.moment == b.moment));
+        assert!(matches!(page.model().telling.notes(), [.., a, b] if a.moment == b.moment));
         let before = screen(&page);
         assert_eq!(screen(&page.reload()), before);
     }

@@ -49,6 +49,7 @@ mod stored_data;
 mod stored_work;
 mod story;
 mod stress;
+mod telling;
 mod text_scenario;
 mod timeline;
 mod twins;

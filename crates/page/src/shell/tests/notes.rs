@@ -9,7 +9,7 @@ use crate::state::story::ViolationStage;
 fn play_waits_at_a_numbered_note_until_space_is_pressed() {
     let page = Page::open("paxos.crash");
     page.press(" ");
-    page.wait_until(|model| model.story.reading.is_some());
+    page.wait_until(|model| model.story.progress.reading.is_some());
     let (document, time) = (page.document(), page.run().playhead.time);
     assert_eq!(
         (document.text(".told-note .nav b"), document.count(".reading-time")),
@@ -27,7 +27,7 @@ fn play_waits_at_a_numbered_note_until_space_is_pressed() {
 fn after_a_violation_the_note_still_names_it() {
     let page = Page::open("paxos.crash");
     page.send(EditMsg::ExperimentMade);
-    page.wait_until(|model| model.story.violation == ViolationStage::Shown);
+    page.wait_until(|model| model.story.progress.violation == ViolationStage::Shown);
     page.press("End");
     let label = page.document().attributes(".told-note .broke", "aria-label").concat();
     assert_matches(&label, "Violated at 139 ms.*and now “green”");

@@ -21,11 +21,11 @@ use crate::state::text_scenario::TextMsg;
 const C1: NodeId = NodeId(0);
 
 fn note(page: &Page) -> String {
-    page.model().story.note_now().map(|note| note.text.en.clone()).unwrap_or_default()
+    page.model().note_now().map(|note| note.text.en.clone()).unwrap_or_default()
 }
 
 fn notes(page: &Page) -> Vec<String> {
-    page.model().story.notes().iter().map(|note| note.text.en.clone()).collect()
+    page.model().telling.notes().iter().map(|note| note.text.en.clone()).collect()
 }
 
 fn announcement(page: &Page) -> String {

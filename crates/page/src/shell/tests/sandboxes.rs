@@ -35,8 +35,8 @@ fn watch(model: &mut Model, limit_ms: f64, is_done: impl Fn(&Model) -> bool) -> 
     while elapsed_ms <= limit_ms {
         send(model, PlaybackMsg::FrameArrived { now_ms: start_ms + elapsed_ms });
         let now = run(model).playhead.applied;
-        let latest = model.story.notes().iter().rfind(|note| note.moment.applied <= now);
-        if let (Some(shown), Some(latest)) = (model.story.note_now(), latest) {
+        let latest = model.telling.notes().iter().rfind(|note| note.moment.applied <= now);
+        if let (Some(shown), Some(latest)) = (model.note_now(), latest) {
             let is_ahead = latest.moment.time > run(model).playhead.time;
             assert!(shown == latest || is_ahead, "“{}” lags behind the picture", shown.text.en);
         }
@@ -77,12 +77,12 @@ fn false_steps(name: &str, delay_ms: f64) -> Vec<String> {
         let step = next_step(&model).expect(name);
         try_next(&mut model);
         assert_eq!(model.notices.problem, None, "{name}: {}", step.label.en);
-        let is_over = |model: &Model| model.story.is_at_ending() || !model.playback.is_playing();
+        let is_over = |model: &Model| model.is_at_ending() || !model.playback.is_playing();
         let took_ms = watch(&mut model, LESSON_MS, is_over);
-        let notes = model.story.notes().iter().filter(|note| note.moment.time >= step.from);
+        let notes = model.telling.notes().iter().filter(|note| note.moment.time >= step.from);
         let notes = notes.map(|note| note.text.en.as_str()).collect::<Vec<_>>().join("\n");
         // The point stands in for the computed outcome, which has to agree with it.
-        let outcome = format!("{} {}", model.story.endings[0].text.en, violated(&model));
+        let outcome = format!("{} {}", model.telling.told.endings[0].text.en, violated(&model));
         let computed = notes.replace(step.point.en, &outcome);
         let is_shown = computed != notes && claims.iter().all(|claim| computed.contains(claim));
         let has_effect =
@@ -116,7 +116,7 @@ fn a_lesson_discards_no_edit_and_goes_on_after_its_undo() {
     assert_eq!(run(&model).scenario.seed, 7);
     send(&mut model, EditMsg::Undone);
     send(&mut model, PlaybackMsg::Played);
-    watch(&mut model, LESSON_MS, |model| model.story.is_at_ending()).expect("an ending");
+    watch(&mut model, LESSON_MS, |model| model.is_at_ending()).expect("an ending");
     assert_eq!(try_next(&mut model), "Crash C1 after the votes");
 }
 
@@ -126,7 +126,7 @@ fn a_step_waits_until_the_one_before_has_shown_its_point() {
     try_next(&mut model);
     send(&mut model, EditMsg::StepTaken);
     assert_eq!(model.edits.undo.len(), 1);
-    watch(&mut model, LESSON_MS, |model| model.story.is_at_ending()).expect("an ending");
+    watch(&mut model, LESSON_MS, |model| model.is_at_ending()).expect("an ending");
     watch(&mut model, 1_000.0, |_| false);
     send(&mut model, PlaybackMsg::SoughtTo { time: Time::ZERO });
     assert_eq!(try_next(&mut model), "Crash C1 after the votes");
@@ -137,7 +137,7 @@ fn a_step_that_only_changes_a_rule_starts_at_its_first_difference() {
     let mut model = sandbox("lock");
     for _ in 0..2 {
         try_next(&mut model);
-        watch(&mut model, LESSON_MS, |model| model.story.is_at_ending()).expect("an ending");
+        watch(&mut model, LESSON_MS, |model| model.is_at_ending()).expect("an ending");
     }
     let before = run(&model).player.clone();
     assert_eq!(try_next(&mut model), "Turn fencing off");
@@ -217,14 +217,14 @@ fn edits_that_pile_up_on_the_ring_are_counted_once() {
         let time = run(&model).playhead.time + 1_000;
         send(&mut model, PlaybackMsg::SoughtTo { time });
     }
-    watch(&mut model, 30_000.0, |model| model.story.is_at_ending()).expect("an ending");
+    watch(&mut model, 30_000.0, |model| model.is_at_ending()).expect("an ending");
     let change = ring_change(&model).expect("a change");
     assert_eq!(change.text.en, "B left, E joined, F joined since the start");
     assert!(change.flows.iter().all(|(from, to, _)| from.0 == 1 || to.0 >= 4), "{change:?}");
     // The ending tells their sum.
-    let notes = model.story.notes().iter().rev().skip(1).map(|note| note.text.en.as_str());
+    let notes = model.telling.notes().iter().rev().skip(1).map(|note| note.text.en.as_str());
     let told: usize = notes.map(|text| text.matches(" of 24 keys move").count()).sum();
-    assert_eq!(told, 3, "{:#?}", model.story.notes());
+    assert_eq!(told, 3, "{:#?}", model.telling.notes());
 }
 
 #[test]
@@ -271,7 +271,7 @@ fn the_stories_and_the_exercises_have_the_addresses_that_people_guess() {
 fn an_ending_leads_with_the_violation() {
     let mut model = opened_with(Options::default(), "paxos.gap?seed=2");
     send(&mut model, EditMsg::KeptRunning);
-    let ending = &model.story.notes().last().expect("an ending").text.en;
+    let ending = &model.telling.notes().last().expect("an ending").text.en;
     let result = "Two values are chosen, first “blue” and now “green”, so Agreement is violated. ";
     assert!(ending.starts_with(result), "{ending}");
 }
@@ -303,7 +303,7 @@ fn a_step_that_ends_in_a_violation_states_its_point_and_offers_the_next() {
     for label in ["Write to both shards", "Skip the commit wait"] {
         assert_eq!(page.document().text(".try-next .step"), label);
         page.send(EditMsg::StepTaken);
-        page.wait_until(|model| model.story.is_at_ending() || !model.playback.is_playing());
+        page.wait_until(|model| model.is_at_ending() || !model.playback.is_playing());
     }
     page.document().assert_says(".told-note", "The later write gets the earlier timestamp");
     page.document().assert_says(".try-next .step", "^Wait again");
@@ -330,8 +330,8 @@ mod thorough {
                 let page = Page::open(&format!("{name}.sandbox"));
                 page.send(EditMsg::SeedChanged { seed: 7 });
                 page.follow(failure.story);
-                let story = page.model().story.clone();
-                assert!(story.waits_at_notes && !story.notes().is_empty(), "{}", failure.story);
+                let has_notes = !page.model().telling.notes().is_empty();
+                assert!(page.model().story.waits_at_notes && has_notes, "{}", failure.story);
                 page.go(-1);
                 let model = page.model();
                 assert!(model.is_sandbox() && !model.story.waits_at_notes, "{}", failure.story);

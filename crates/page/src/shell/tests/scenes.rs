@@ -28,11 +28,11 @@ fn band(page: &Page) -> String {
 }
 
 fn question_of(page: &Page) -> usize {
-    page.model().story.notes().iter().position(|note| note.is_question()).expect("a question")
+    page.model().telling.notes().iter().position(|note| note.is_question()).expect("a question")
 }
 
 fn flying(model: &Model, side: usize) -> Vec<InFlightMessage> {
-    match &model.story.pictures {
+    match &model.telling.lit.pictures {
         Some((_, pictures)) => pictures[side].flying.clone(),
         None => model.runs[side].player.borrow().picture(model.runs[side].playhead).flying,
     }
@@ -74,11 +74,11 @@ fn the_motion_counts_as_reading_time() {
         let page = at_note("raft.figure8", 1);
         if is_watched {
             page.send(PlaybackMsg::Played);
-            page.wait_until(|model| model.story.reading.is_some());
+            page.wait_until(|model| model.story.progress.reading.is_some());
         } else {
             page.send(PlaybackMsg::NoteStepped { notes: 1 });
         }
-        let reading = page.model().story.reading;
+        let reading = page.model().story.progress.reading;
         reading.expect("a note is read").total_ms
     };
     let (watched, skipped) = (reading_ms(true), reading_ms(false));
@@ -136,7 +136,7 @@ fn an_intended_violation_keeps_its_note_and_continue() {
         while !page.model().story.is_at_violation() {
             page.send(PlaybackMsg::NoteStepped { notes: 1 });
         }
-        let note = page.model().story.shown_note().cloned().expect("a note");
+        let note = page.model().shown_note().cloned().expect("a note");
         assert_eq!(page.run().playhead, note.moment, "{id}");
         assert_eq!(band(&page).trim(), note.text.en, "{id}");
         page.document().assert_says(".told-note .primary", "^Continue$");
@@ -187,7 +187,7 @@ mod thorough {
         for entry in catalog::entries() {
             let mut model = story(entry.id);
             let cues = cues(run(&model).edited());
-            for (index, cue) in cues.iter().enumerate().take(model.story.notes().len()) {
+            for (index, cue) in cues.iter().enumerate().take(model.telling.notes().len()) {
                 update(&mut model, Msg::Story(StoryMsg::NotePicked { index }));
                 let Some(cue) = cue else { continue };
                 let side = cue.side.map_or(0, usize::from);
@@ -197,7 +197,7 @@ mod thorough {
                 if !kinds.is_empty() && !cue.only_recent && !drawn.iter().any(is_told) {
                     faults.push(format!("{} {index}: none of {:?}", entry.id, cue.messages));
                 }
-                let times = model.story.notes().iter().map(|note| note.moment.time);
+                let times = model.telling.notes().iter().map(|note| note.moment.time);
                 let before = times.filter(|time| *time < run.playhead.time).max();
                 for message in drawn.iter().filter(|it| it.lost && !is_told(it)) {
                     let end = run.player.borrow().message(message.message).map(|it| it.end);
@@ -219,14 +219,14 @@ mod thorough {
             while model.playback.is_playing() && !model.is_at_last_note() {
                 wait(&mut model, 100);
                 let (story, at) = (&model.story, run(&model).playhead);
-                let Some(note) = story.shown_note() else { continue };
+                let Some(note) = model.shown_note() else { continue };
                 let is_past = note.moment.time < at.time && !story.is_at_violation();
                 assert!(
-                    !is_past || story.is_note_faded() || model.is_at_last_note(),
+                    !is_past || model.is_note_faded() || model.is_at_last_note(),
                     "{id} {at:?}"
                 );
                 frames += 1;
-                if note.is_question() && story.reading.is_some() {
+                if note.is_question() && story.progress.reading.is_some() {
                     update(&mut model, Msg::Story(StoryMsg::WentOn));
                 }
             }

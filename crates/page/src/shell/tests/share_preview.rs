@@ -77,7 +77,7 @@ fn assert_reader_sees_the_same(author: &Page) -> Page {
     let seen = |page: &Page| {
         let (run, model) = (page.run(), page.model());
         let picture = run.player.borrow().picture(run.playhead);
-        (run.playhead, picture, model.story.answer.as_ref().map(|answer| answer.text()))
+        (run.playhead, picture, model.telling.answer().map(|answer| answer.text()))
     };
     assert_eq!(seen(author), seen(&reader), "{link}");
     reader

@@ -17,7 +17,7 @@ fn stored(name: &str) -> String {
 
 /// The choices of the first prediction.
 fn choices(page: &Page) -> Vec<String> {
-    let index = page.model().story.predictions[0].note;
+    let index = page.model().telling.cues.predictions[0].note;
     page.send(StoryMsg::NotePicked { index });
     page.document().texts(".predict button").into_iter().map(String::from).collect()
 }

@@ -46,8 +46,8 @@ pub(super) fn wait(model: &mut Model, ms: u32) {
 fn play_to_stop(model: &mut Model) {
     for _ in 0..2_000 {
         wait(model, 20);
-        let is_broken = model.story.violation == ViolationStage::Shown;
-        if model.story.reading.is_some() || is_broken || !model.playback.is_playing() {
+        let is_broken = model.story.progress.violation == ViolationStage::Shown;
+        if model.story.progress.reading.is_some() || is_broken || !model.playback.is_playing() {
             return;
         }
     }
@@ -66,7 +66,7 @@ fn a_run_that_is_told_in_many_tasks_has_the_same_notes() {
             story::narrator::sync(&mut model, &mut telling, Some(EXPLAIN), &|| has_time);
             tasks += 1;
         }
-        (tasks, model.story.narration, model.story.schedule)
+        (tasks, model.telling.told.narration.clone(), model.telling.told.schedule.clone())
     };
     // What was begun for the first edit is given up.
     let (at_once, divided) = (tell(true, &[7]), tell(false, &[5, 7]));
@@ -84,14 +84,14 @@ fn the_name_of_a_story_waits_at_notes_and_anything_else_plays_through() {
 #[test]
 fn play_waits_on_the_event_of_each_note() {
     let mut model = story("paxos.crash");
-    let notes = model.story.notes().to_vec();
+    let notes = model.telling.notes().to_vec();
     assert_eq!(notes.len(), run(&model).scenario.story.notes.len());
     update(&mut model, Msg::Playback(PlaybackMsg::Played));
     for (index, note) in notes.iter().enumerate() {
         play_to_stop(&mut model);
         assert_eq!(model.story.note, Some(index));
         assert_eq!(run(&model).playhead, note.moment);
-        let total_ms = model.story.reading.expect("a note is read").total_ms;
+        let total_ms = model.story.progress.reading.expect("a note is read").total_ms;
         assert!((3_000.0..=15_000.0).contains(&total_ms));
         wait(&mut model, total_ms as u32 - 100);
         assert_eq!(run(&model).playhead, note.moment, "the note can be read");
@@ -120,8 +120,8 @@ fn a_figure_that_is_told_to_pauses_at_each_note() {
 #[test]
 fn a_picture_tells_most_at_the_note_before_a_promise_breaks() {
     let model = story("paxos.crash?adopt=ignore");
-    let state = &model.story;
-    let broken = state.narration.violation.as_ref().expect("a violation").moment.time;
+    let state = &model.telling;
+    let broken = state.told.narration.violation.as_ref().expect("a violation").moment.time;
     let telling =
         state.telling_time(&run(&model).player, &run(&model).scenario).expect("a note before it");
     assert!(telling < broken);
@@ -131,11 +131,11 @@ fn a_picture_tells_most_at_the_note_before_a_promise_breaks() {
 #[test]
 fn notes_end_at_the_first_event_that_differs() {
     let mut model = story("paxos.crash");
-    let notes = model.story.notes().to_vec();
+    let notes = model.telling.notes().to_vec();
     update(&mut model, Msg::Edit(EditMsg::ExperimentMade));
     assert!(model.playback.is_playing(), "the changed run plays by itself");
-    let difference = model.story.narration.difference.expect("another run");
-    let told = model.story.notes().to_vec();
+    let difference = model.telling.told.narration.difference.expect("another run");
+    let told = model.telling.notes().to_vec();
     let by_author = told.iter().take_while(|note| note.by_author).count();
     assert!(by_author > 0 && by_author < notes.len() && told.len() > by_author);
     assert_eq!(told[..by_author], notes[..by_author]);
@@ -145,20 +145,20 @@ fn notes_end_at_the_first_event_that_differs() {
     let place = model.story.note.expect("a note before the runs part");
     assert_eq!(place, by_author - 1, "from the last note before the runs part");
     update(&mut model, Msg::Edit(EditMsg::OriginalRestored));
-    assert_eq!(model.story.notes(), notes);
+    assert_eq!(model.telling.notes(), notes);
 }
 
 #[test]
 fn all_rules_are_switched_back_on_together() {
     let mut model = story("paxos.all");
-    let violation = model.story.narration.violation.clone().expect("nothing gets chosen");
+    let violation = model.telling.told.narration.violation.clone().expect("nothing gets chosen");
     assert!(violation.is_mended_by_rules);
     let reason = &violation.reason.en;
     assert!(reason.contains("A3 crashes.") && reason.contains("It takes both"), "{reason}");
     update(&mut model, Msg::Edit(EditMsg::RulesFixed));
     assert!(run(&model).scenario.params.changed().next().is_none());
-    assert_eq!(model.story.narration.violation, None);
-    let told: Vec<&str> = model.story.notes().iter().map(|note| note.text.en.as_str()).collect();
+    assert_eq!(model.telling.told.narration.violation, None);
+    let told: Vec<&str> = model.telling.notes().iter().map(|note| note.text.en.as_str()).collect();
     assert!(!told.iter().any(|note| note.contains("all three")), "of another rule: {told:?}");
     assert!(told.last().is_some_and(|last| last.ends_with("so “blue” is chosen.")), "{told:?}");
 }
@@ -176,15 +176,15 @@ fn the_run_with_every_rule_kept_stands_beside_the_broken_one() {
 fn a_stricter_rule_is_told_and_can_be_tried_with_the_crash() {
     let mut model = story("paxos.first");
     update(&mut model, Msg::Edit(EditMsg::ParamChanged { key: "q2", value: "all".to_string() }));
-    let told: Vec<&str> = model.story.notes().iter().map(|note| note.text.en.as_str()).collect();
+    let told: Vec<&str> = model.telling.notes().iter().map(|note| note.text.en.as_str()).collect();
     assert!(!told.iter().any(|note| note.contains("its value is chosen")), "{told:?}");
     assert!(
         told.last().is_some_and(|last| last.contains("with “Phase 2 quorum” changed")),
         "{told:?}"
     );
-    assert!(model.story.is_experiment_open);
+    assert!(model.telling.facts().is_experiment_open);
     update(&mut model, Msg::Edit(EditMsg::ExperimentMade));
-    let violation = model.story.narration.violation.as_ref().expect("A3 is needed");
+    let violation = model.telling.told.narration.violation.as_ref().expect("A3 is needed");
     assert!(violation.reason.en.contains("A3 crashes."), "{}", violation.reason.en);
 }
 
@@ -192,7 +192,7 @@ fn a_stricter_rule_is_told_and_can_be_tried_with_the_crash() {
 fn a_story_goes_on_until_it_is_known_that_it_gets_nowhere() {
     let mut model = story("lock.first");
     update(&mut model, Msg::Edit(EditMsg::ExperimentMade));
-    assert_eq!(model.story.narration.violation, None);
+    assert_eq!(model.telling.told.narration.violation, None);
     let until = run(&model).scenario.until;
     update(
         &mut model,
@@ -200,8 +200,9 @@ fn a_story_goes_on_until_it_is_known_that_it_gets_nowhere() {
     );
     assert!(run(&model).scenario.until > until);
     // The lock is never given back.
-    let violation = model.story.narration.violation.as_ref().map(|violation| &violation.headline);
-    let said = violation.or(model.story.notes().last().map(|note| &note.text)).expect("an end");
+    let violation =
+        model.telling.told.narration.violation.as_ref().map(|violation| &violation.headline);
+    let said = violation.or(model.telling.notes().last().map(|note| &note.text)).expect("an end");
     assert!(
         said.en.contains("a client is waiting, and no running client holds the lock."),
         "{said:?}"
@@ -214,46 +215,53 @@ fn a_story_goes_on_until_it_is_known_that_it_gets_nowhere() {
 fn a_note_that_was_shown_with_a_violation_is_not_read_again() {
     let mut model = story("paxos.gap");
     update(&mut model, Msg::Playback(PlaybackMsg::Played));
-    while model.story.violation != ViolationStage::Shown {
+    while model.story.progress.violation != ViolationStage::Shown {
         play_to_stop(&mut model);
         update(&mut model, Msg::Story(StoryMsg::WentOn));
     }
     wait(&mut model, 1_000);
     update(&mut model, Msg::Story(StoryMsg::WentOn));
     assert_eq!(model.story.note, Some(2));
-    assert!(model.story.violation == ViolationStage::Passed && model.story.reading.is_none());
+    assert!(
+        model.story.progress.violation == ViolationStage::Passed
+            && model.story.progress.reading.is_none()
+    );
 }
 
 #[test]
 fn a_change_without_effect_keeps_the_notes() {
     let mut model = story("paxos.first");
-    let notes = model.story.notes().to_vec();
+    let notes = model.telling.notes().to_vec();
     update(
         &mut model,
         Msg::Edit(EditMsg::ParamChanged { key: "adopt", value: "ignore".to_string() }),
     );
-    assert_eq!(model.story.narration.difference, None);
-    assert_eq!(model.story.notes(), notes);
+    assert_eq!(model.telling.told.narration.difference, None);
+    assert_eq!(model.telling.notes(), notes);
     assert!(model.is_edit_without_effect());
 }
 
 #[test]
 fn a_broken_promise_stops_play_once() {
     let mut model = story("paxos.crash?adopt=ignore");
-    let violation = model.story.narration.violation.clone().expect("two values are chosen");
+    let violation = model.telling.told.narration.violation.clone().expect("two values are chosen");
     assert_eq!(violation.headline.en, "Two values are chosen, first “blue” and now “green”.");
     assert!(violation.rule_step().is_some_and(|step| step.text.en.contains("own value, “green”")));
     update(&mut model, Msg::Playback(PlaybackMsg::Played));
     for _ in 0..20 {
         play_to_stop(&mut model);
-        if model.story.violation == ViolationStage::Shown {
+        if model.story.progress.violation == ViolationStage::Shown {
             break;
         }
         update(&mut model, Msg::Story(StoryMsg::WentOn));
     }
     assert_eq!(run(&model).playhead, violation.moment);
     update(&mut model, Msg::Story(StoryMsg::WentOn));
-    assert_eq!(model.story.violation, ViolationStage::Shown, "a late press passes nothing by");
+    assert_eq!(
+        model.story.progress.violation,
+        ViolationStage::Shown,
+        "a late press passes nothing by"
+    );
     wait(&mut model, 1_000);
     assert!(!model.playback.is_playing());
     update(&mut model, Msg::Story(StoryMsg::ReasonShown { step: Some(0) }));
@@ -261,11 +269,11 @@ fn a_broken_promise_stops_play_once() {
     for _ in &violation.steps {
         update(&mut model, Msg::Story(StoryMsg::WentOn));
     }
-    assert_eq!(model.story.violation, ViolationStage::Shown);
+    assert_eq!(model.story.progress.violation, ViolationStage::Shown);
     update(&mut model, Msg::Story(StoryMsg::WentOn));
     for _ in 0..20 {
         play_to_stop(&mut model);
-        assert_eq!(model.story.violation, ViolationStage::Passed);
+        assert_eq!(model.story.progress.violation, ViolationStage::Passed);
         if !model.playback.is_playing() {
             return;
         }
@@ -277,14 +285,16 @@ fn a_broken_promise_stops_play_once() {
 /// The ids of the messages that stay drawn at each note. `reword` replaces the notes' texts.
 fn drawn_at_notes(mut model: Model, reword: Option<&str>) -> Vec<Vec<u32>> {
     if let Some(text) = reword {
-        for note in &mut Rc::make_mut(&mut model.story.narration).notes {
+        for note in
+            &mut Rc::get_mut(&mut model.telling.told).expect("no view has it").narration.notes
+        {
             note.text = LocalizedText::same(text);
         }
     }
-    let drawn = (0..model.story.notes().len()).map(|index| {
-        model.story.lit_for = None;
+    let drawn = (0..model.telling.notes().len()).map(|index| {
+        model.telling.lit.key = None;
         update(&mut model, Msg::Story(StoryMsg::NotePicked { index }));
-        model.story.messages.iter().map(|message| message.id).collect()
+        model.telling.lit.messages.iter().map(|message| message.id).collect()
     });
     drawn.collect()
 }

@@ -17,7 +17,7 @@ const LIT: &str = ".sequence li[aria-current=step]";
 fn at_note(link: &str, ms: u64) -> Page {
     let page = Page::open(link);
     let is_due = |note: &Note| note.moment.time <= Time::from_ms(ms);
-    let index = page.model().story.notes().iter().rposition(is_due);
+    let index = page.model().telling.notes().iter().rposition(is_due);
     page.send(StoryMsg::NotePicked { index: index.expect("a note") });
     page
 }

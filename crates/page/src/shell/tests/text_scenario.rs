@@ -65,7 +65,7 @@ fn a_typed_text_runs_and_its_link_and_its_block_keep_it() {
     let page = Page::open("commit.blocked");
     type_text(&page, TEXT);
     assert_eq!((page.run().scenario.protocol, faults(&page)), ("paxos", 3));
-    assert!(page.model().story.notes().iter().any(|note| note.text.en == "Only A1 has it."));
+    assert!(page.model().telling.notes().iter().any(|note| note.text.en == "Only A1 has it."));
     let linked = Page::open(&page.link());
     linked.send(TextMsg::Shown);
     assert_eq!((text(&linked), linked.link()), (TEXT.into(), page.link()));
@@ -154,8 +154,8 @@ fn a_link_with_a_title_opens_as_a_story_however_it_was_carried() {
         let reader = Page::open(&link);
         assert_eq!((reader.model().story.waits_at_notes, reader.link()), (true, writer.link()));
         reader.document().assert_says(".answer strong", "^No value is chosen");
-        assert_eq!(reader.model().story.notes(), writer.model().story.notes());
-        assert!(reader.model().story.has_ending_note);
+        assert_eq!(reader.model().telling.notes(), writer.model().telling.notes());
+        assert!(reader.model().telling.told.has_ending_note);
     }
     assert_eq!(text(&writer.reload()), titled);
 }
@@ -163,7 +163,7 @@ fn a_link_with_a_title_opens_as_a_story_however_it_was_carried() {
 #[test]
 fn an_old_link_keeps_its_stored_notes_and_its_text() {
     let page = Page::open(include_str!("../../../../../tests/compat/f178bcb7/texts/notes.link"));
-    let told = Vec::from_iter(page.model().story.notes().iter().map(|note| note.text.clone()));
+    let told = Vec::from_iter(page.model().telling.notes().iter().map(|note| note.text.clone()));
     assert!(told.iter().eq(page.run().scenario.story.notes.iter().map(|note| &note.text)));
     page.send(TextMsg::Shown);
     assert!(page.model().text.is_written() && !page.html().contains("not the run of this text"));
@@ -183,14 +183,14 @@ fn addresses_of_version_0_5_open_with_what_was_written_and_their_display_options
         let is_own = |text: &LocalizedText| text.zh.is_empty() || text.zh == text.en;
         let written = story.notes.iter().filter(|note| is_own(&note.text));
         for note in written.clone() {
-            assert!(model.story.notes().iter().any(|told| told.text == note.text), "{line}");
+            assert!(model.telling.notes().iter().any(|told| told.text == note.text), "{line}");
         }
         let own = |text: &LocalizedText| is_own(text).then(|| text.en.clone());
         let mut opened = json!({
             "address": stored["address"],
             "hash": format!("{:016x}", model.trace_hash()),
             "title": own(&story.title),
-            "summary": own(model.story.summary(&story.summary)),
+            "summary": own(model.telling.summary(&story.summary)),
             "notes": Vec::from_iter(written.map(|note| (note.at.us(), &note.text.en))),
             "axis": model.asked_axis().map(|axis| axis.key()),
             "start_us": stored["start_us"].as_u64().map(|_| run.playhead.time.us()),

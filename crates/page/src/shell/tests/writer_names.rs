@@ -71,7 +71,7 @@ fn renaming_keeps_the_run_and_its_story_and_survives_a_fault() {
     rename(&page, 0, "<b>Ann</b>");
     assert_eq!(labels(&page), ["<b>Ann</b>"]);
     assert_eq!(page.run().player.borrow().trace_hash(), hash);
-    assert!(!page.model().story.is_changed() && page.model().edits.earlier.is_empty());
+    assert!(!page.model().telling.is_changed() && page.model().edits.earlier.is_empty());
 
     page.send(FaultMsg::FaultInjected { fault: Fault::Pause { node: NodeId(3) } });
     page.rest();

@@ -201,7 +201,7 @@ fn reported(model: &mut Model, report: Rc<SearchReport>) -> Vec<Cmd> {
         if !is_seen && task.has_found() {
             model.notices.banner = Some(words::found_behind());
         }
-        if model.story.facts.is_exercise
+        if model.telling.facts().is_exercise
             && let Some(run) = model.run()
             && is_solved(&model.explorer, run)
             && let Some(id) = run.scenario.base

@@ -91,7 +91,8 @@ impl DerivedState {
     fn refresh_culprits(&mut self, model: &Model, run: &Run, key: RunKey) {
         // The stories of built-in protocols have notes that say where to look.
         let is_stopped = run.script().is_some() && model.story.is_at_violation();
-        let stopped_at = if is_stopped { model.story.narration.violation.as_ref() } else { None };
+        let stopped_at =
+            if is_stopped { model.telling.told.narration.violation.as_ref() } else { None };
         let property = model.panels.violation_shown.or(stopped_at.map(|story| story.property));
         let wanted = property.map(|property| (key, property));
         if self.culprits_key == wanted {

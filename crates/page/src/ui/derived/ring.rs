@@ -17,7 +17,6 @@ use splitbrain_sim::protocol::NodeId;
 
 use crate::state::model::{Dialog, Model, Run};
 use crate::state::panels::TimelineView;
-use crate::state::story::text_in_band;
 
 #[derive(Default)]
 pub struct RingState {
@@ -79,7 +78,7 @@ impl RingState {
             is_changed = self.refresh_source(&**player, run, key) || is_other_run;
         }
         if let Some(source) = &mut self.source {
-            let note = &text_in_band(&model.story).en;
+            let note = &model.text_in_band().en;
             let named = || named_key(&**player, note, &source.view, run.playhead);
             let name = model.ring.key.clone().or_else(named);
             is_changed |= self.name != name;

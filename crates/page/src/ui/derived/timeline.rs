@@ -101,7 +101,7 @@ pub fn refresh(derived: &mut DerivedState, model: &Model, run: &Run) {
         shown: model.lanes.shown,
         hidden: model.hidden(),
         dead_end: derived.dead_end,
-        narration: Rc::as_ptr(&model.story.narration),
+        narration: &raw const model.telling.told.narration,
         has_notes_in_rows: model.layer() != Layer::Full,
     };
 
@@ -166,9 +166,9 @@ impl TimelineState {
             && run.finished
             && let Some(whole) = &run.whole
         {
-            settings.add_notes(&notes_on_side(&model.story.narration, whole, side, player));
+            settings.add_notes(&notes_on_side(&model.telling.told.narration, whole, side, player));
         }
-        if let Some(scenes) = model.story.scenes.get(side) {
+        if let Some(scenes) = model.telling.cues.scenes.get(side) {
             settings.reveal(scenes);
         }
 

@@ -21,7 +21,7 @@ use crate::state::story::{NoteDraft, Restart, WritingMsg};
 
 pub fn update(model: &mut Model, msg: WritingMsg) -> Vec<Cmd> {
     // Recompute the highlights, which follow the text being typed.
-    model.story.lit_for = None;
+    model.telling.lit.key = None;
 
     match msg {
         WritingMsg::NoteBegun => begin(model),
@@ -163,7 +163,7 @@ fn finish(model: &mut Model) -> Edited {
         let story = &run.edited().story;
         story.directs() && !is_annotated(story)
     });
-    let cmds = if model.story.is_changed() || !is_narrated {
+    let cmds = if model.telling.is_changed() || !is_narrated {
         annotate(model, notes)?
     } else {
         write(model, |story| story.notes = notes)?
@@ -178,7 +178,7 @@ fn notes_until(model: &Model, notes: &[StoryNote], at: Time) -> usize {
     let applied = |at: Time| run.player.borrow().events_until(at);
     let here = applied(at);
     let is_read_later = |note: &StoryNote| {
-        note.at > at && model.story.notes().iter().any(|told| told.moment.time == note.at)
+        note.at > at && model.telling.notes().iter().any(|told| told.moment.time == note.at)
     };
     notes.iter().take_while(|note| applied(note.at) <= here && !is_read_later(note)).count()
 }
@@ -240,11 +240,11 @@ fn true_notes(model: &Model) -> Vec<StoryNote> {
     let Some(run) = model.run() else { return Vec::new() };
     let story = &run.edited().story;
     let mut notes = valid_part(model, story).notes;
-    if model.story.told == Some(model.generation) && model.story.is_changed() {
+    if model.telling.is_told() && model.telling.is_changed() {
         // This run may not show the answers of the predictions.
         notes.iter_mut().for_each(|note| note.prediction = None);
         // An author's time is a little after its event, where this run may have others.
-        let told = model.story.notes().iter().filter(|note| note.by_author);
+        let told = model.telling.notes().iter().filter(|note| note.by_author);
         for (note, told) in notes.iter_mut().zip(told) {
             if note.before.is_none() {
                 note.at = told.moment.time;
@@ -259,11 +259,11 @@ fn true_notes(model: &Model) -> Vec<StoryNote> {
 /// the current run. A question that is the last of them loses its choices.
 pub fn valid_part(model: &Model, story: &Story) -> Story {
     let mut story = story.clone();
-    if model.story.told != Some(model.generation) || !model.story.is_changed() {
+    if !model.telling.is_told() || !model.telling.is_changed() {
         return story;
     }
 
-    let told = model.story.notes().iter().filter(|note| note.by_author);
+    let told = model.telling.notes().iter().filter(|note| note.by_author);
     let valid = told.zip(&story.notes).take_while(|(told, note)| told.text == note.text).count();
     story.notes.truncate(valid);
     match story.notes.last_mut() {
@@ -288,7 +288,7 @@ fn set(known: &mut LocalizedText, text: &str, lang: Lang) {
 /// link or a file would take for true. `None` means that the story needs no change.
 pub fn true_story(model: &Model, run: &Run) -> Option<Story> {
     let story = &run.edited().story;
-    let is_narrated = model.story.told == Some(model.generation) && model.story.is_changed();
+    let is_narrated = model.telling.is_told() && model.telling.is_changed();
     let own = model.story.opened.as_ref().is_some_and(|opened| has_story_of(run.edited(), opened));
     if !is_narrated || !own || has_story_of_gallery(run.edited()) {
         return None;
