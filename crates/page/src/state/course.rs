@@ -2,8 +2,6 @@
 
 use splitbrain_protocols::listing::{COURSE, CoursePart};
 
-use crate::state::gallery::{GalleryState, has_seen};
-
 /// The time that the whole course takes, in minutes.
 pub(crate) const MINUTES: usize = 25;
 
@@ -69,25 +67,6 @@ impl Bookmark {
     pub fn opening(lesson: Lesson) -> Bookmark {
         Bookmark { lesson: lesson.id, stop: Stop::Opening }
     }
-
-    /// Its stored form, such as `commit.veto:2`.
-    pub fn word(self) -> String {
-        match self.stop {
-            Stop::Opening => format!("{}:start", self.lesson),
-            Stop::Note(index) => format!("{}:{index}", self.lesson),
-            Stop::LastNote => format!("{}:end", self.lesson),
-        }
-    }
-
-    fn parse(word: &str) -> Option<Bookmark> {
-        let (id, stop) = word.split_once(':')?;
-        let stop = match stop {
-            "start" => Stop::Opening,
-            "end" => Stop::LastNote,
-            index => Stop::Note(index.parse().ok()?),
-        };
-        Some(Bookmark { lesson: Lesson::of(id)?.id, stop })
-    }
 }
 
 /// What has become of a lesson's question.
@@ -99,58 +78,40 @@ pub enum Answer {
     Shown,
 }
 
-impl Answer {
-    /// The word that records it among those of the stories seen.
-    pub fn word(self, lesson: &str) -> String {
-        let prefix = match self {
-            Answer::Right => "right",
-            Answer::Wrong => "wrong",
-            Answer::Shown => "shown",
-        };
-        format!("{prefix}:{lesson}")
-    }
-}
-
-/// The word among those of the stories seen at which the course begins again.
-pub const RESTART: &str = "course:again";
-/// The word at which the reader goes back to their other attempt at the course.
-pub const RESTORE: &str = "course:restored";
-
 /// What a reader has done in one attempt at the course.
-#[derive(Clone, Default, PartialEq)]
+#[derive(Clone, Debug, Default, PartialEq)]
 pub struct Record {
-    seen: String,
+    /// The ids of the lessons that were read to their end.
+    pub done: Vec<&'static str>,
+    pub answers: Vec<(&'static str, Answer)>,
     /// One for each lesson that was opened, the latest first.
     pub bookmarks: Vec<Bookmark>,
-    /// The attempt that can be restored, if there is one.
+    /// The reader's other attempt, which has no other one of its own.
     pub earlier: Option<Box<Record>>,
 }
 
 impl Record {
-    /// The present attempt.
-    pub fn of(gallery: &GalleryState) -> Record {
-        let [mut present, mut earlier] = <[Record; 2]>::default();
-        for word in gallery.seen.split_whitespace() {
-            match word {
-                RESTART if present.replaces(&earlier) => earlier = std::mem::take(&mut present),
-                RESTART => present = Record::default(),
-                RESTORE => std::mem::swap(&mut present, &mut earlier),
-                _ => present.seen.extend([word, " "]),
-            }
-        }
-        let read = |words: &str| words.split(' ').filter_map(Bookmark::parse).collect();
-        present.bookmarks = read(&gallery.bookmarks);
-        earlier.bookmarks = read(&gallery.earlier_bookmarks);
-
-        // An attempt that has only opened a lesson has nothing to restore.
-        let has_place = earlier.bookmarks.iter().any(|it| it.stop != Stop::Opening);
-        let is_kept = has_place || earlier.has_results();
-        Record { earlier: is_kept.then(|| Box::new(earlier)), ..present }
+    /// Begins an empty attempt, and keeps this one unless only the earlier one has results.
+    pub fn restart(&mut self) {
+        let mut present = std::mem::take(self);
+        self.earlier = match present.earlier.take() {
+            Some(earlier) if earlier.has_results() && !present.has_results() => Some(earlier),
+            _ => Some(Box::new(present)),
+        };
     }
 
-    /// Whether starting again keeps this attempt in place of the earlier one.
-    pub fn replaces(&self, earlier: &Record) -> bool {
-        self.has_results() || !earlier.has_results()
+    /// Exchanges this attempt and the earlier one.
+    pub fn restore(&mut self) {
+        let earlier = self.earlier.take().unwrap_or_default();
+        let present = std::mem::replace(self, *earlier);
+        self.earlier = Some(Box::new(present));
+    }
+
+    /// The earlier attempt, unless it has only opened a lesson and so has nothing to restore.
+    pub fn restorable(&self) -> Option<&Record> {
+        let earlier = self.earlier.as_deref()?;
+        let has_place = earlier.bookmarks.iter().any(|it| it.stop != Stop::Opening);
+        (has_place || earlier.has_results()).then_some(earlier)
     }
 
     /// Whether a lesson is done or a prediction made.
@@ -159,12 +120,12 @@ impl Record {
     }
 
     pub fn is_done(&self, lesson: &str) -> bool {
-        has_seen(&self.seen, lesson)
+        self.done.contains(&lesson)
     }
 
     pub fn answer(&self, lesson: &str) -> Option<Answer> {
         let all = [Answer::Right, Answer::Wrong, Answer::Shown];
-        all.into_iter().find(|answer| has_seen(&self.seen, &answer.word(lesson)))
+        all.into_iter().find(|answer| self.answers.contains(&(lesson, *answer)))
     }
 
     pub fn lessons_done(&self) -> usize {

@@ -2,7 +2,7 @@
 
 use splitbrain_render::destination::gallery_section;
 
-use crate::state::course::Bookmark;
+use crate::state::course::{Bookmark, Record};
 
 /// The sections of the gallery besides those of the protocols, which have the protocol's id.
 pub const COURSE: &str = "course";
@@ -14,13 +14,9 @@ pub(crate) const EXERCISES: &str = "exercises";
 
 #[derive(Debug, Default)]
 pub struct GalleryState {
-    /// The ids of the stories that were watched to the end, each followed by a space. Among them
-    /// stand the words of the course's [`Record`](crate::state::course::Record).
-    pub seen: String,
-    /// The words of the course's bookmarks, separated by spaces.
-    pub bookmarks: String,
-    /// The same for the attempt at the course that can be restored.
-    pub earlier_bookmarks: String,
+    pub seen: Seen,
+    /// The present attempt at the course.
+    pub record: Record,
     /// Where the lesson that is being opened is to go on.
     pub resumes_at: Option<Bookmark>,
     /// The section that the address names; empty for the gallery as a whole.
@@ -29,6 +25,16 @@ pub struct GalleryState {
     pub came_from: Option<&'static str>,
     /// Whether the front page's figure is scrolled out of view.
     pub is_demo_out_of_view: bool,
+}
+
+/// The ids of the stories that were watched to the end, and of the challenges that were solved.
+#[derive(Clone, Debug, Default, PartialEq)]
+pub struct Seen(pub Vec<String>);
+
+impl Seen {
+    pub fn has(&self, id: &str) -> bool {
+        self.0.iter().any(|known| known == id)
+    }
 }
 
 /// Messages about the run on the front page.
@@ -57,9 +63,4 @@ pub(crate) fn section_id(section: &str) -> String {
 
 pub(crate) fn section_address(section: &str) -> String {
     format!("#{}", section_id(section))
-}
-
-/// Whether the story is among those of [`GalleryState::seen`].
-pub(crate) fn has_seen(seen: &str, id: &str) -> bool {
-    seen.split(' ').any(|known| known == id)
 }

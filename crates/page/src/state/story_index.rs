@@ -9,7 +9,7 @@ use splitbrain_protocols::listing::{
 };
 
 use crate::state::editor::OWN;
-use crate::state::gallery::has_seen;
+use crate::state::gallery::Seen;
 
 /// The first of the models of real bugs, with which the topic of scripts ends.
 const FIRST_DESIGN: &str = "own.cache";
@@ -173,8 +173,8 @@ pub fn challenges(topics: &[Topic]) -> Vec<&Story> {
 }
 
 /// A challenge other than this one that was not solved yet.
-pub fn next_challenge(id: &str, solved: &str) -> Option<Story> {
-    let is_open = |story: &&Story| story.id != id && !has_seen(solved, story.id);
+pub fn next_challenge(id: &str, solved: &Seen) -> Option<Story> {
+    let is_open = |story: &&Story| story.id != id && !solved.has(story.id);
     challenges(&topics()).into_iter().find(is_open).copied()
 }
 

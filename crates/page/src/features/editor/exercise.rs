@@ -10,7 +10,6 @@ use crate::features::editor::column::{draft, running};
 use crate::features::editor::strings as words;
 use crate::features::story;
 use crate::state::explorer::{Explorer, Task};
-use crate::state::gallery::has_seen;
 use crate::state::model::Run;
 use crate::state::story_index::next_of_path;
 use crate::ui::context::RenderContext;
@@ -40,7 +39,7 @@ pub fn exercise(context: &RenderContext, script: &str) -> Html {
     let is_searching = model.explorer.search().is_some_and(|task| !task.report.outcome.is_over());
     let awaits_edit = ui.editable && !is_searching && !awaits_check(context);
     let is_proved = verdict == Some(words::SOLVED);
-    let was_solved = run.edited().base.is_some_and(|id| has_seen(&model.gallery.seen, id));
+    let was_solved = run.edited().base.is_some_and(|id| model.gallery.seen.has(id));
 
     html! {
         <section class="exercise" aria-labelledby="exercise-title">

@@ -14,7 +14,6 @@ use crate::features::edits::history::present_version;
 use crate::features::edits::parameters::replay_from;
 use crate::features::playback;
 use crate::features::story::{lesson, narrator};
-use crate::state::course::Record;
 use crate::state::drafts::Reason;
 use crate::state::edits::{Edited, NotApplied};
 use crate::state::model::Model;
@@ -103,5 +102,5 @@ fn return_to_lesson(model: &mut Model) {
     playback::update::seek(model, Time::ZERO);
     model.rewind();
     model.playback.hold();
-    model.gallery.resumes_at = Some(Record::of(&model.gallery).bookmark_in(lesson));
+    model.gallery.resumes_at = Some(model.gallery.record.bookmark_in(lesson));
 }

@@ -8,11 +8,11 @@ use yew::prelude::*;
 use crate::features::gallery::icons::{self, card_picture};
 use crate::features::gallery::progress::Progress;
 use crate::features::gallery::{start_strings as words, strings};
-use crate::state::gallery::{CHALLENGES, EXERCISES, section_address};
+use crate::state::gallery::{CHALLENGES, EXERCISES, Seen, section_address};
 use crate::state::story_index::{Story, Topic, challenges, exercises, experiments};
 use crate::ui::context::UiContext;
 
-pub fn cards(ui: &UiContext, topics: &[Topic], seen: &str) -> Html {
+pub fn cards(ui: &UiContext, topics: &[Topic], seen: &Seen) -> Html {
     let of_path = |path: &[&Story], picture: &[Shape], texts: [StaticText; 2]| {
         let progress = Progress::of(path, seen);
         let address = format!("#{}", progress.entrance()?);

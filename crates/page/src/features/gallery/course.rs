@@ -39,7 +39,7 @@ pub fn restart(ui: &UiContext, class: &'static str) -> Html {
 
 /// The button that brings back the earlier attempt at the course, if there is one.
 pub fn restore(ui: &UiContext, record: &Record) -> Option<Html> {
-    let (done, count) = (record.earlier.as_ref()?.lessons_done(), lessons().count());
+    let (done, count) = (record.restorable()?.lessons_done(), lessons().count());
     let label = text!(
         ui.lang,
         "Restore earlier progress ({done} of {count} lessons)",

@@ -9,7 +9,7 @@ use crate::features::gallery::details::summary;
 use crate::features::gallery::progress::Progress;
 use crate::features::gallery::strings as words;
 use crate::state::gallery::{
-    CHALLENGES, DESIGNS, EXERCISES, EXPERIMENTS, INCIDENTS, has_seen, section_id,
+    CHALLENGES, DESIGNS, EXERCISES, EXPERIMENTS, INCIDENTS, Seen, section_id,
 };
 use crate::state::story_index::{self, Story, Topic};
 use crate::tools::explorer;
@@ -23,7 +23,7 @@ struct Item<'a> {
 }
 
 /// The sections, of which only that with the id `open` is unfolded.
-pub fn lists(ui: &UiContext, topics: &[Topic], seen: &str, open: &str) -> Html {
+pub fn lists(ui: &UiContext, topics: &[Topic], seen: &Seen, open: &str) -> Html {
     let all = || {
         topics.iter().flat_map(|topic| topic.stories.iter().map(|story| (story, Some(topic.name))))
     };
@@ -53,7 +53,7 @@ pub fn lists(ui: &UiContext, topics: &[Topic], seen: &str, open: &str) -> Html {
 }
 
 /// All exercises, as a page of their own.
-pub fn exercise_page(ui: &UiContext, topics: &[Topic], seen: &str) -> Html {
+pub fn exercise_page(ui: &UiContext, topics: &[Topic], seen: &Seen) -> Html {
     let stories = story_index::exercises(topics);
     let mut items = Vec::new();
     for story in &stories {
@@ -71,7 +71,7 @@ pub fn exercise_page(ui: &UiContext, topics: &[Topic], seen: &str) -> Html {
     }
 }
 
-fn cards(ui: &UiContext, items: &[Item], seen: &str, done: StaticText) -> Html {
+fn cards(ui: &UiContext, items: &[Item], seen: &Seen, done: StaticText) -> Html {
     html! {
         <ul class="story-cards">
             for Item { story, protocol, text } in items {
@@ -82,7 +82,7 @@ fn cards(ui: &UiContext, items: &[Item], seen: &str, done: StaticText) -> Html {
                         }
                         <b>{ ui.t(story.title) }</b>
                         <span>{ text }</span>
-                        if has_seen(seen, story.id) {
+                        if seen.has(story.id) {
                             <span class="done">{ ui.t(done) }</span>
                         }
                     </a>
@@ -97,7 +97,7 @@ fn section(
     id: &str,
     [title, text]: [StaticText; 2],
     items: &[Item],
-    seen: &str,
+    seen: &Seen,
     is_open: bool,
 ) -> Html {
     let is_solvable = id == CHALLENGES;

@@ -13,6 +13,7 @@ pub mod progress;
 mod small_picture;
 pub(crate) mod start;
 mod start_strings;
+pub(crate) mod stored_progress;
 pub(crate) mod stories;
 pub(crate) mod strings;
 mod top;

@@ -16,7 +16,7 @@ use crate::features::open::{GALLERY, MODEL_CHECK};
 use crate::state::course::Record;
 use crate::state::drafts::{OLD_SCRIPT, PREFIX};
 use crate::state::editor::FIRST_SCRIPT;
-use crate::state::gallery::{INCIDENTS, section_address};
+use crate::state::gallery::{INCIDENTS, Seen, section_address};
 use crate::state::model::Dialog;
 use crate::state::msg::Msg;
 use crate::state::settings::Layout;
@@ -30,7 +30,7 @@ use crate::ui::context::{RenderContext, UiContext};
 #[derive(Clone, PartialEq)]
 struct Visitor {
     ui: UiContext,
-    seen: String,
+    seen: Seen,
     record: Record,
     /// Whether the list of drafts is open, in which the last one may be deleted.
     is_listing: bool,
@@ -42,7 +42,7 @@ pub fn start(context: &RenderContext) -> Html {
     let RenderContext { ui, model, .. } = *context;
     let is_listing = matches!(model.dialog, Some(Dialog::Drafts));
     let is_wide = model.settings.layout == Layout::Wide;
-    let (seen, record) = (model.gallery.seen.clone(), Record::of(&model.gallery));
+    let (seen, record) = (model.gallery.seen.clone(), model.gallery.record.clone());
     let visitor = Visitor { ui: ui.clone(), seen, record, is_listing, is_wide };
     html! {
         <>

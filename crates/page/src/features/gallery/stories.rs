@@ -17,7 +17,7 @@ use crate::features::story;
 use crate::state::course::Record;
 use crate::state::editor::{FIRST_SCRIPT, OWN};
 use crate::state::gallery::{
-    CHALLENGES, COURSE, DESIGNS, EXERCISES, EXPERIMENTS, INCIDENTS, has_seen, section_address,
+    CHALLENGES, COURSE, DESIGNS, EXERCISES, EXPERIMENTS, INCIDENTS, Seen, section_address,
     section_id,
 };
 use crate::state::model::Model;
@@ -28,7 +28,7 @@ use crate::ui::context::{LoadedViews, UiContext};
 #[derive(PartialEq)]
 struct StoriesProps {
     ui: UiContext,
-    seen: String,
+    seen: Seen,
     record: Record,
     section: String,
     /// The story from which the visitor returned, whose tile gets the focus.
@@ -39,7 +39,7 @@ pub fn stories(ui: &UiContext, model: &Model, loaded: LoadedViews) -> Html {
     let props = StoriesProps {
         ui: ui.clone(),
         seen: model.gallery.seen.clone(),
-        record: Record::of(&model.gallery),
+        record: model.gallery.record.clone(),
         section: model.gallery.section.clone(),
         came_from: model.gallery.came_from,
     };
@@ -180,7 +180,7 @@ fn path(props: &StoriesProps, topic: &Topic) -> Html {
 /// A story with its number if it is a step of the path, or else with its thumbnail.
 fn tile(props: &StoriesProps, story: &Story, step: Option<usize>, next: Option<&str>) -> Html {
     let StoriesProps { ui, seen, came_from, .. } = props;
-    let is_seen = has_seen(seen, story.id);
+    let is_seen = seen.has(story.id);
     let class = if is_seen {
         "story-tile seen"
     } else if next == Some(story.id) {

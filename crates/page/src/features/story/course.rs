@@ -71,7 +71,7 @@ pub fn in_band(context: &RenderContext) -> Html {
     let focus = memo_with_hooks(NEXT_STEP.into(), |props, ctx| use_focus(props).run(ctx), props);
 
     let way_back = model.changed_lesson().map(|lesson| {
-        let at = Record::of(&model.gallery).bookmark_in(lesson);
+        let at = model.gallery.record.bookmark_in(lesson);
         html! {
             <a
                 class="button primary to-lesson" id={model.is_at_last_note().then_some(NEXT_STEP)}
@@ -115,7 +115,7 @@ fn use_focus(props: &(UiContext, &'static str, Option<NextStep>)) -> Html {
 
 /// The bar above the task of a part, for a reader who has come from that part.
 pub fn way_back(ui: &UiContext, model: &Model, task: &str) -> Option<Html> {
-    let latest = *Record::of(&model.gallery).bookmarks.first()?;
+    let latest = *model.gallery.record.bookmarks.first()?;
     let part = Lesson::of(latest.lesson)?.part;
     let label = html! { <>{ picture(Icon::Back) }{ ui.t(TO_COURSE) }</> };
     (part.task.address == task).then(|| {
@@ -138,8 +138,8 @@ pub fn way_back_from_run(context: &RenderContext) -> Html {
 /// The bar above the first lesson, until the reader who has started again starts that too.
 fn undo_restart(ui: &UiContext, model: &Model) -> Option<Html> {
     let is_at_start = model.lesson_taken()?.index == 0 && model.is_story_unstarted();
-    let record = Record::of(&model.gallery);
-    if !is_at_start || record.has_results() || record.earlier.is_none() {
+    let record = &model.gallery.record;
+    if !is_at_start || record.has_results() || record.restorable().is_none() {
         return None;
     }
     Some(html! {
@@ -155,9 +155,9 @@ fn undo_restart(ui: &UiContext, model: &Model) -> Option<Html> {
 /// The way on after a lesson's last note. A part also ends with its task and its algorithm.
 pub fn ended(context: &RenderContext, lesson: Lesson) -> Html {
     let RenderContext { ui, model, .. } = *context;
-    let (part, record) = (lesson.part, Record::of(&model.gallery));
+    let (part, record) = (lesson.part, &model.gallery.record);
     let chapter = ui.platform.docs().map(|docs| sentences::chapter(&docs, part.chapter, ui.lang));
-    let mut onward = ways_on(ui, lesson, &record);
+    let mut onward = ways_on(ui, lesson, record);
     let main = onward.pop();
     let resumed = main.as_ref().and_then(|(address, _)| Lesson::of(address));
     let onclick =
@@ -179,7 +179,7 @@ pub fn ended(context: &RenderContext, lesson: Lesson) -> Html {
     html! {
         <div class={classes!("ended", "of-lesson", lesson.ends_part().then_some("of-part"))}>
             if let Some(summary) = summary {
-                <b>{ summary }{ score_in_words(&record, ui.lang) }</b>
+                <b>{ summary }{ score_in_words(record, ui.lang) }</b>
             }
             if lesson.ends_part() {
                 <a class="button" href={format!("#{}", part.task.address)}>

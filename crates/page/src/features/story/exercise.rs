@@ -4,7 +4,7 @@ use splitbrain_base::words;
 use yew::prelude::*;
 
 use crate::features::story::next_story;
-use crate::state::gallery::{EXERCISES, has_seen, section_address};
+use crate::state::gallery::{EXERCISES, section_address};
 use crate::state::model::Model;
 use crate::state::panels::{PanelMsg, Sheet};
 use crate::state::settings::Layout;
@@ -19,7 +19,7 @@ words! {
 /// Whether an exercise of the gallery is open that the reader has yet to solve.
 fn is_unsolved(model: &Model) -> bool {
     let id = model.run().and_then(|run| run.edited().base);
-    model.telling.facts().is_exercise && id.is_some_and(|id| !has_seen(&model.gallery.seen, id))
+    model.telling.facts().is_exercise && id.is_some_and(|id| !model.gallery.seen.has(id))
 }
 
 /// The button that leads to the script, where that is on a sheet of its own.

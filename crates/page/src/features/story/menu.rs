@@ -13,7 +13,6 @@ use crate::features::open::GALLERY;
 use crate::features::story::source::source;
 use crate::features::story::{course, strings as words};
 use crate::features::{failures, site_menu};
-use crate::state::course::Record;
 use crate::state::settings::Layout;
 use crate::state::story_index::{Kind, Topic, topics};
 use crate::ui::context::{RenderContext, UiContext};
@@ -57,7 +56,7 @@ fn lessons(context: &RenderContext) -> Option<Html> {
     let open = model.lesson_taken()?;
     Some(html! {
         <>
-            { course::list(ui, &Record::of(&model.gallery), Some(open.id)) }
+            { course::list(ui, &model.gallery.record, Some(open.id)) }
             if model.settings.layout == Layout::Narrow {
                 <hr />
             }

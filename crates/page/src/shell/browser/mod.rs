@@ -38,7 +38,7 @@ use splitbrain_draw::surface::SurfaceHandle;
 use wasm_bindgen::JsCast;
 use web_sys::{Document, HtmlElement, Window};
 
-use crate::features::gallery::progress;
+use crate::features::gallery::stored_progress;
 use crate::shell::app::{App, AppProps};
 use crate::shell::browser::platform::Browser;
 use crate::shell::browser::storage::WebStorage;
@@ -73,7 +73,7 @@ fn mount() {
     let keys_remembered = WebStorage::Local.get("keys").is_none_or(|keys| keys != "off");
     let mut model = Model::new(options, lang, theme, system);
     model.settings.keys_on &= keys_remembered;
-    progress::load(&mut model, &WebStorage::Local);
+    stored_progress::load(&mut model, &WebStorage::Local);
     model.editor.width = WebStorage::Local.get(editor::WIDTH).and_then(|width| width.parse().ok());
     model.editor.is_unwrapped =
         WebStorage::Local.get(editor::WRAP).is_some_and(|wrap| wrap == "off");

@@ -56,7 +56,7 @@ fn playback_waits_for_a_pick_and_the_run_shows_the_answer() {
 }
 
 fn record(page: &Page) -> Record {
-    Record::of(&page.model().gallery)
+    page.model().gallery.record.clone()
 }
 
 fn go_to_last_note(page: &Page) {

@@ -11,7 +11,7 @@ use crate::features::gallery::demo;
 use crate::features::gallery::demo_figure::CAPTIONS;
 use crate::features::story::narrator;
 use crate::state::course::lessons;
-use crate::state::gallery::DemoMsg;
+use crate::state::gallery::{DemoMsg, Seen};
 use crate::state::panels::{Dropdown, PanelMsg};
 use crate::state::story::StoryMsg;
 use crate::state::story_index::{self, experiments, topics};
@@ -74,7 +74,7 @@ fn the_loop_replays_one_recording_and_leaves_no_trace() {
     }
     assert_eq!(restarts, [19, 39]);
     assert_eq!((model.generation, run(&model).events), (generation, events));
-    assert_eq!((model.place, model.gallery.seen.as_str()), (Place::Start, ""));
+    assert_eq!((model.place, &model.gallery.seen), (Place::Start, &Seen::default()));
     assert_eq!(model.notices.announcement, "", "a screen reader is left in peace");
 }
 

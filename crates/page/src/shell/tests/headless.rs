@@ -19,7 +19,7 @@ use yew::prelude::*;
 use super::document::Document;
 use super::{fresh, run};
 use crate::features::edits::apply::{Edit, apply_edit};
-use crate::features::gallery::progress;
+use crate::features::gallery::stored_progress;
 use crate::shell::app::{callbacks, derive, frame};
 use crate::shell::chunks::{EDITING, loaded_views};
 use crate::shell::keyboard::{Focus, Modifier, Press, message_for};
@@ -112,7 +112,7 @@ impl Page {
 
     fn load(platform: Rc<Headless>) -> Page {
         let mut model = fresh(platform.options.clone());
-        progress::load(&mut model, &*platform.profile);
+        stored_progress::load(&mut model, &*platform.profile);
         let store = StoreHandle::new(model);
         let (payload, _) = platform.entry();
         platform.timers.take();

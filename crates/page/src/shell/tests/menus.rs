@@ -8,6 +8,7 @@ use splitbrain_sim::protocol::NodeId;
 use super::headless::Page;
 use crate::features::gallery::progress::Progress;
 use crate::state::faults::FaultMsg;
+use crate::state::gallery::Seen;
 use crate::state::model::Dialog;
 use crate::state::msg::Msg;
 use crate::state::panels::{Dropdown, PanelMsg, Tab};
@@ -193,6 +194,7 @@ fn the_page_of_exercises_lists_them_all() {
     all.sort_unstable();
     assert_eq!(listed, all);
     let topics = topics_of_front_door();
-    let on_front_page = Progress::of(&story_index::exercises(&topics), "own.vote own.stamp ");
+    let solved = Seen(vec!["own.vote".into(), "own.stamp".into()]);
+    let on_front_page = Progress::of(&story_index::exercises(&topics), &solved);
     assert_eq!((on_front_page.seen, on_front_page.all), (2, all.len()));
 }

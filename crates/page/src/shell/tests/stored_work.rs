@@ -9,7 +9,7 @@ use super::headless::Page;
 use super::text_scenario::{released, text};
 use crate::features::drafts::storage;
 use crate::features::editor;
-use crate::state::course::{Bookmark, Lesson, Record, Stop};
+use crate::state::course::{Bookmark, Lesson, Stop};
 use crate::state::drafts::DraftMsg;
 use crate::state::edits::EditMsg;
 use crate::state::msg::Msg;
@@ -109,6 +109,6 @@ fn the_course_goes_on_at_its_question_with_its_score() {
     page.document().assert_says(".pitch", "Right predictions: 1 of 1");
     assert_eq!(page.document().attributes(".pitch a.primary", "href"), ["#commit.halfway"]);
     let lesson = Lesson::of("commit.halfway").expect("a lesson");
-    let bookmark = Record::of(&page.model().gallery).bookmark_in(lesson);
+    let bookmark = page.model().gallery.record.bookmark_in(lesson);
     assert_eq!(bookmark, Bookmark { lesson: lesson.id, stop: Stop::Note(3) });
 }
