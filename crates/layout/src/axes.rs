@@ -271,7 +271,7 @@ impl Axes {
         lanes.dedup();
         sort_by_number(&mut lanes, |lane| u128::from(*lane as u32));
         lanes.dedup();
-        lanes.windows(2).map(|pair| pair[1] - pair[0]).reduce(f64::min).unwrap_or(60.0)
+        lanes.array_windows().map(|[a, b]| b - a).reduce(f64::min).unwrap_or(60.0)
     }
 
     /// Positions and labels of round times, far enough apart to be readable.

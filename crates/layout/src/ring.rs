@@ -212,7 +212,7 @@ pub(crate) mod tests {
             let whole: f64 = arcs.iter().map(|arc| arc.to - arc.from).sum();
             assert!((whole - 1.0).abs() < 1e-9, "{count}: {whole}");
             assert!(arcs.len() as f64 <= map.circumference().ceil().max(400.0), "{count}");
-            assert!(arcs.windows(2).all(|pair| (pair[0].to - pair[1].from).rem_euclid(1.0) < 1e-9));
+            assert!(arcs.array_windows().all(|[a, b]| (a.to - b.from).rem_euclid(1.0) < 1e-9));
         }
     }
 

@@ -21,8 +21,7 @@ pub fn with_causes(player: &dyn Player, violation: &ViolationView) -> Vec<u32> {
     if violation.culprits.len() > 1 {
         return violation.culprits.clone();
     }
-    let mut variables =
-        player.script().map_or_else(Vec::new, |script| script.variables_read(violation));
+    let mut variables = player.script().map_or_default(|script| script.variables_read(violation));
     variables.truncate(VARIABLES_MAX);
     let allowance = Allowance::of(player);
     let is_start =

@@ -205,7 +205,7 @@ fn author_notes(player: &dyn Player, story: &Story, compared: Compared) -> Vec<N
 /// The time of the last of the first `applied` events.
 fn time_of(player: &dyn Player, applied: u32) -> splitbrain_sim::time::Time {
     let last = applied.checked_sub(1).and_then(|last| player.outline(last));
-    last.map(|event| event.time).unwrap_or_default()
+    last.map_or_default(|event| event.time)
 }
 
 /// The first event at which two runs differ, either in the event itself or in what the observer

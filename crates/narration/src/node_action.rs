@@ -312,7 +312,7 @@ pub(super) fn rule_effect(
 
     let actions = event.actions(player);
     let others = other.actions(fixed_run);
-    let who = event.en.node.map(|node| name(player.cluster(), node)).unwrap_or_default();
+    let who = event.en.node.map_or_default(|node| name(player.cluster(), node));
     let is_comparable = is_same_place(&event, &other)
         || (event.en.node, event.en.time, event.en.kind)
             == (other.en.node, other.en.time, other.en.kind)

@@ -32,7 +32,7 @@ pub fn noticed_violation(player: &dyn Player, lang: Lang) -> Option<ViolationVie
 pub(super) fn evidence(player: &dyn Player, violation: &ViolationView) -> LocalizedText {
     let text = |lang| {
         let mut all = player.violations_in_words(lang).into_iter();
-        all.find(|it| it.property == violation.property).map(|it| it.text).unwrap_or_default()
+        all.find(|it| it.property == violation.property).map_or_default(|it| it.text)
     };
     LocalizedText { en: text(Lang::En), zh: text(Lang::Zh) }
 }

@@ -209,7 +209,7 @@ impl Run<'_> {
         let is_blocked = |node: &NodeId| state.blocked.iter().any(|block| block.node == *node);
         let mut waits = self.player.simulation().awaited(state.at);
         waits.retain(|(node, _)| is_blocked(node));
-        let is_shared = waits.windows(2).all(|pair| pair[0].1 == pair[1].1);
+        let is_shared = waits.array_windows().all(|[a, b]| a.1 == b.1);
         let nodes = state.nodes().filter(is_blocked).collect();
         Some(Outcome::Blocked { nodes, awaited: is_shared.then(|| first.waits_for.clone()) })
     }

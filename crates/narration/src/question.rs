@@ -10,7 +10,7 @@ pub(super) fn put_before_answers(notes: &mut [Note], player: &dyn Player) {
         if !notes[question].is_question() || notes[question].moment != notes[answer].moment {
             continue;
         }
-        let previous = notes[..question].last().map(|note| note.moment).unwrap_or_default();
+        let previous = notes[..question].last().map_or_default(|note| note.moment);
         notes[question].moment = before_reactions(player, notes[question].moment).max(previous);
     }
 }

@@ -21,7 +21,7 @@ const POINTS_PER_DIGEST: u32 = 4;
 pub fn weigh(members: &mut [Member], points: u32) -> Result<(), PlacementError> {
     let total: u64 = members.iter().map(|member| u64::from(member.weight)).sum();
     let nodes = members.len();
-    let equal = members.windows(2).all(|pair| pair[0].weight == pair[1].weight);
+    let equal = members.array_windows().all(|[a, b]| a.weight == b.weight);
     for member in members {
         if member.weight == 0 {
             return Err(PlacementError::NoWeight { label: member.label.clone() });

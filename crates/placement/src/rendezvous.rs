@@ -46,7 +46,7 @@ impl Rendezvous {
         let mut members: Vec<&Member> = members.iter().collect();
         // Later nodes win ties, so larger names have to come later.
         members.sort_by(|a, b| a.label.cmp(&b.label));
-        let has_weights = members.windows(2).any(|pair| pair[0].weight != pair[1].weight);
+        let has_weights = members.array_windows().any(|[a, b]| a.weight != b.weight);
         let candidate = |member: &Member| Candidate {
             id: member.id,
             prefix: format!("{}-", member.label).into_bytes(),

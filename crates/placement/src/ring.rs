@@ -219,7 +219,7 @@ impl Ring {
             if list.contains(&owner) || passed_over.contains(&owner) {
                 continue;
             }
-            let rack = self.member(owner).map(|member| member.rack).unwrap_or_default();
+            let rack = self.member(owner).map_or_default(|member| member.rack);
             if racks.contains(&rack) {
                 passed_over.push(owner);
             } else {
@@ -322,13 +322,13 @@ pub fn check(members: &[Member]) -> Result<(), PlacementError> {
     }
     let mut ids: Vec<u16> = members.iter().map(|member| member.id).collect();
     ids.sort_unstable();
-    if let Some(twice) = ids.windows(2).find(|pair| pair[0] == pair[1]) {
-        return Err(PlacementError::DuplicateId { id: twice[0] });
+    if let Some(&[id, _]) = ids.array_windows().find(|[a, b]| a == b) {
+        return Err(PlacementError::DuplicateId { id });
     }
     let mut labels: Vec<&str> = members.iter().map(|member| member.label.as_str()).collect();
     labels.sort_unstable();
-    if let Some(twice) = labels.windows(2).find(|pair| pair[0] == pair[1]) {
-        return Err(PlacementError::DuplicateLabel { label: twice[0].to_string() });
+    if let Some([label, _]) = labels.array_windows().find(|[a, b]| a == b) {
+        return Err(PlacementError::DuplicateLabel { label: label.to_string() });
     }
     let count = members.iter().map(|member| u64::from(member.points)).sum();
     if count > POINTS_MAX {

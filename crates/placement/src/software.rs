@@ -174,7 +174,7 @@ impl Continuum {
 
 /// Each point is the CRC-32 of the host, a zero byte, the port as written, and the previous point.
 fn nginx_points(node: &ListedNode, count: u32) -> Vec<u32> {
-    let port = node.port.map(|port| port.to_string()).unwrap_or_default();
+    let port = node.port.map_or_default(|port| port.to_string());
     let mut base = crc32fast::Hasher::new();
     base.update(format!("{}\0{port}", node.host).as_bytes());
     let next = |previous: &mut u32, _| {

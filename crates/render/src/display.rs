@@ -51,7 +51,7 @@ impl Start {
             Start::Step(step) => {
                 let applied = step.clamp(1, player.event_count().max(1));
                 let event = player.outline(applied - 1);
-                event.map(|event| Moment { applied, time: event.time }).unwrap_or_default()
+                event.map_or_default(|event| Moment { applied, time: event.time })
             }
         }
     }

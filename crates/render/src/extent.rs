@@ -19,7 +19,7 @@ pub(crate) fn times_to_show(side: &Side, answer: Option<&Answer>) -> Vec<Time> {
     }
 
     // A comparison has no rows, and a run need not be told to know its last progress.
-    let mut times = answer.map(Answer::times_of_rows).unwrap_or_default();
+    let mut times = answer.map_or_default(Answer::times_of_rows);
     if let Some(activity) = side.player.simulation().activity() {
         // What a run that is stuck does long after its last progress is no outcome.
         let latest = activity.last_progress + activity.patience_us() / PATIENCE_PARTS;

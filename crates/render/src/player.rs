@@ -284,7 +284,7 @@ impl<'a> Playing<'a> {
             rows_until: end,
             is_picture_alone: display.is_picture_alone,
             is_for_paper: false,
-            rules_off: alone.map(|own| rules_off(own, first.player, lang)).unwrap_or_default(),
+            rules_off: alone.map_or_default(|own| rules_off(own, first.player, lang)),
             longest_note: if has_notes_in_rows { None } else { self.longest_note() },
             note_times: figure_notes::times(self.narration),
             end,

@@ -86,7 +86,7 @@ impl Still<'_> {
                 lookup: options.display.lookup.as_deref(),
                 scenes: &captions.scenes,
                 read_timeline: None,
-                hidden: self.told.map(|(scenario, _)| scenario.story.hidden()).unwrap_or_default(),
+                hidden: self.told.map_or_default(|(scenario, _)| scenario.story.hidden()),
                 is_compared: sides.len() > 1,
                 shown: options.show.iter().copied().collect(),
                 grid: self.grid.clone(),

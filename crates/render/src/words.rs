@@ -67,7 +67,7 @@ pub fn rules_off(scenario: &Scenario, player: &dyn Player, lang: Lang) -> Vec<St
         }
     }
     let scripts = if scenario.protocol == OWN { SCRIPTS.get() } else { None };
-    let of_script = scripts.map(|it| (it.rules)((it.text)(scenario))).unwrap_or_default();
+    let of_script = scripts.map_or_default(|it| (it.rules)((it.text)(scenario)));
     for rule in of_script.iter().filter(|rule| !rule.is_on) {
         let value = (!rule.values.is_empty()).then(|| rule.value.get(lang));
         sentences.push(rule_sentence(rule.title.get(lang), value, false, lang));

@@ -222,7 +222,7 @@ pub fn without_side(scenario: &Scenario, index: usize, protocols: &[ProtocolInfo
             // The story was about the side that is gone.
             rest.base = None;
             let info = registry::find(protocols, rest.protocol);
-            rest.story = info.map(|info| (info.plain)().story).unwrap_or_default();
+            rest.story = info.map_or_default(|info| (info.plain)().story);
         }
         _ => return rest,
     }

@@ -160,7 +160,7 @@ fn set_in(
     let known = settable(&old);
     let mut changes = vec![None; known.len()];
     for (index, (key, value)) in values.iter().enumerate() {
-        let name = key.strip_prefix(PREFIX).unwrap_or(key);
+        let name = key.trim_prefix(PREFIX);
         let place = known.iter().position(|(constant, _)| constant.name == name);
         let place = place.ok_or_else(|| (index, unknown(key, &known, other_keys)))?;
         let written = known[place].1.written(value);
@@ -211,7 +211,7 @@ impl Kind<'_> {
         match self {
             Kind::Boolean if value == "true" || value == "false" => Ok(value.to_string()),
             Kind::Boolean => Err(LocalizedText::new("true or false", "true 或 false")),
-            Kind::Number => match number_value(value.strip_prefix('+').unwrap_or(value)) {
+            Kind::Number => match number_value(value.trim_prefix('+')) {
                 Some(number) => Ok(number.to_string()),
                 None => Err(LocalizedText::new("a whole number", "整数")),
             },

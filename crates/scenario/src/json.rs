@@ -68,7 +68,7 @@ fn told(error: serde_json::Error) -> JsonError {
     let (line, column) = (error.line(), error.column());
     let message = error.to_string();
     let place = format!(" at line {line} column {column}");
-    let message = message.strip_suffix(&place).unwrap_or(&message).to_string();
+    let message = message.trim_suffix(&place).to_string();
     JsonError { line, column, message }
 }
 

@@ -203,7 +203,7 @@ impl Index {
     fn add_to_dictionary(&mut self, text: &str, weight: f32) {
         let mut words = words(text);
         words.retain(|word| !is_chinese(word));
-        self.neighbours.extend(words.windows(2).map(|two| (two[0].clone(), two[1].clone())));
+        self.neighbours.extend(words.array_windows().map(|[a, b]| (a.clone(), b.clone())));
         for word in words {
             *self.dictionary.entry(word).or_default() += weight;
         }

@@ -47,7 +47,7 @@ pub fn bigrams(term: &str) -> Vec<&str> {
     if !is_chinese(term) || starts.len() < 3 {
         return vec![term];
     }
-    starts.windows(3).map(|three| &term[three[0]..three[2]]).collect()
+    starts.array_windows().map(|&[start, _, end]| &term[start..end]).collect()
 }
 
 /// A stemming rule: a suffix, its replacement, and the minimum number of letters before it.

@@ -2,7 +2,6 @@
 //! messages, timers and requests. A reaction does no I/O: it returns effects, such as sending a
 //! message, setting a timer or writing to disk, and the simulator carries them out.
 
-use std::fmt;
 use std::fmt::{Debug, Display};
 use std::hash::Hash;
 
@@ -208,14 +207,7 @@ pub trait Configured: Protocol {
 
 /// A type without values, for an associated type that a protocol does not use:
 /// `type Choice = Never;`
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
-pub enum Never {}
-
-impl Display for Never {
-    fn fmt(&self, _: &mut fmt::Formatter<'_>) -> fmt::Result {
-        match *self {}
-    }
-}
+pub type Never = !;
 
 /// A named safety or liveness property, which the protocol's observer checks. Protocols declare
 /// each as a constant: `const AGREEMENT: Property = Property::safety("Agreement");`

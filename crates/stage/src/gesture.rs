@@ -76,5 +76,5 @@ fn crosses_route(stage: &Stage, stroke: &[Point], link: Link) -> bool {
 }
 
 fn crossings(line: &[Point], a: Point, b: Point) -> usize {
-    line.windows(2).filter(|piece| segments_cross(piece[0], piece[1], a, b)).count()
+    line.array_windows().filter(|&&[from, to]| segments_cross(from, to, a, b)).count()
 }

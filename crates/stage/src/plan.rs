@@ -79,7 +79,7 @@ impl Plan {
         // A twin that the last event created may be missing from an earlier description.
         let slots = |node: u16| {
             let original = view.byzantine.original(NodeId(node));
-            nodes.nodes.get(original.index()).map(|it| it.slots.clone()).unwrap_or_default()
+            nodes.nodes.get(original.index()).map_or_default(|it| it.slots.clone())
         };
         Plan {
             arrangement: Arrangement::ByRole,

@@ -86,7 +86,7 @@ fn detail(role: NodeRole, node: &DescribedNode, lang: Lang) -> String {
         }
         Some(Fate::Dropped) => NO_REPLY,
         None if role.style == RoleStyle::Client && node.status.is_none() => IDLE,
-        None => return role.term.map(|term| term.label(lang)).unwrap_or_default(),
+        None => return role.term.map_or_default(|term| term.label(lang)),
     };
     words.get(lang).to_string()
 }

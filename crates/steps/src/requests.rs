@@ -33,7 +33,7 @@ pub struct Requests<'a> {
 
 impl<'a> Requests<'a> {
     pub fn new(id: &'a str, protocol: &'a DynProtocol, cluster: &'a ClusterInfo) -> Requests<'a> {
-        let forms = protocol.script().map(|script| script.forms_by_node()).unwrap_or_default();
+        let forms = protocol.script().map_or_default(|script| script.forms_by_node());
         Requests { id, protocol, cluster, forms }
     }
 
@@ -69,7 +69,7 @@ impl<'a> Requests<'a> {
 
     fn example(&self, node: NodeId, form: &RequestForm) -> Option<RequestText> {
         let entries = form.fields.iter().map(|field| match &field.entry {
-            Entry::Choice(choices) => choices.last().map(|it| it.0.clone()).unwrap_or_default(),
+            Entry::Choice(choices) => choices.last().map_or_default(|it| it.0.clone()),
             Entry::Word => "a".to_string(),
             Entry::Number | Entry::Dollars => "12".to_string(),
         });

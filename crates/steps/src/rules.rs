@@ -27,7 +27,7 @@ pub(crate) fn advice(source: Source, start: &Start, steps: &[ParsedStep]) -> Vec
     };
     _ = steps.iter().try_for_each(|step| failed.take(step));
 
-    let settings = text::header(source.text).map(|header| header.settings).unwrap_or_default();
+    let settings = text::header(source.text).map_or_default(|header| header.settings);
     let mut sentences = Vec::new();
     for (RuleSwitch { key, off }, title) in failed.rules_applied() {
         if !succeeds(Source { keys: &format!("{}&{key}={off}", source.keys), ..source }, steps) {

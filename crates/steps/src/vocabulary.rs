@@ -149,8 +149,8 @@ fn parameters(scenario: &ValidScenario, texts: &[ParamText]) -> Vec<Setting> {
             key: spec.key.to_string(),
             value: scenario.params.get(spec).to_string(),
             values: values.iter().map(|value| value_term(value, text)).collect(),
-            explanation: text.map(|text| text.meaning.into()).unwrap_or_default(),
-            meaning: text.map(|text| text.title.into()).unwrap_or_default(),
+            explanation: text.map_or_default(|text| text.meaning.into()),
+            meaning: text.map_or_default(|text| text.title.into()),
         }
     });
     settings.collect()
@@ -158,10 +158,7 @@ fn parameters(scenario: &ValidScenario, texts: &[ParamText]) -> Vec<Setting> {
 
 fn value_term(value: &str, setting: Option<&ParamText>) -> Term {
     let described = setting.and_then(|it| it.values.iter().find(|(known, _)| *known == value));
-    Term {
-        name: value.into(),
-        meaning: described.map(|(_, text)| (*text).into()).unwrap_or_default(),
-    }
+    Term { name: value.into(), meaning: described.map_or_default(|(_, text)| (*text).into()) }
 }
 
 fn constants(scenario: &ValidScenario) -> Vec<Setting> {
@@ -180,8 +177,8 @@ fn constants(scenario: &ValidScenario) -> Vec<Setting> {
             key: key(&constant.name),
             value: constant.value.trim_matches('"').to_string(),
             values: values.iter().map(|value| value_term(value, None)).collect(),
-            explanation: rule.map(|rule| rule.meaning.clone()).unwrap_or_default(),
-            meaning: rule.map(|rule| rule.title.clone()).unwrap_or_default(),
+            explanation: rule.map_or_default(|rule| rule.meaning.clone()),
+            meaning: rule.map_or_default(|rule| rule.title.clone()),
         }
     });
     settings.collect()

@@ -20,11 +20,7 @@ pub fn print(run: &Run, as_json: bool, out: &mut impl Write) -> Result<(), CliEr
     for side in 0..run.sides.len() {
         let number = (run.sides.len() > 1).then_some(side as u64 + 1);
         if !as_json {
-            writeln!(
-                out,
-                "notes{}",
-                number.map(|it| format!(" of side {it}")).unwrap_or_default()
-            )?;
+            writeln!(out, "notes{}", number.map_or_default(|it| format!(" of side {it}")))?;
         }
         for (time, text) in in_order(run.told(side), &run.scenario.story.summary) {
             if as_json {

@@ -136,7 +136,7 @@ impl Findings {
 
     /// The first line of a report. `selection` is the option that has left properties out, if any.
     pub fn verdict_line(&self, overall: Overall, selection: Option<&str>) -> String {
-        let selection = selection.map(|option| format!(", for {option}")).unwrap_or_default();
+        let selection = selection.map_or_default(|option| format!(", for {option}"));
         self.report.verdict_line(overall, typed_budget, Lang::En) + &selection
     }
 }

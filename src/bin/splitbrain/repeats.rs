@@ -17,7 +17,7 @@ pub static OF_PROGRAM: LazyLock<Vec<Caution>> =
 /// A warning for each option and each `NAME=VALUE` that is given more than once.
 pub fn among(command: Command, arguments: impl Iterator<Item = OsString>) -> Vec<Caution> {
     let matches = collecting(command.clone()).try_get_matches_from(arguments);
-    let names = matches.map(|matches| repeated(&command, &matches)).unwrap_or_default();
+    let names = matches.map_or_default(|matches| repeated(&command, &matches));
     names.iter().map(|name| warnings::repeated(name)).collect()
 }
 
@@ -47,7 +47,7 @@ fn repeated(command: &Command, matches: &ArgMatches) -> BTreeSet<String> {
 /// What each occurrence of an argument sets, such as `--budget` or `--set fixed`. The items of a
 /// plain list all count, and are left out.
 fn settings(arg: &Arg, matches: &ArgMatches) -> Vec<String> {
-    let option = arg.get_long().map(|long| format!("--{long}")).unwrap_or_default();
+    let option = arg.get_long().map_or_default(|long| format!("--{long}"));
     let occurrences = matches.get_raw_occurrences(arg.get_id().as_str()).into_iter().flatten();
     if is_single(arg) {
         return occurrences.map(|_| option.clone()).collect();

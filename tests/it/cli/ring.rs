@@ -12,7 +12,7 @@ fn has(texts: &[String], wanted: &str) -> bool {
 
 /// Whether the count in a picture's centre or corner is so many of all keys.
 fn counts(texts: &[String], moved: &str, all: &str) -> bool {
-    texts.windows(2).any(|pair| pair[0] == moved && pair[1].starts_with(&format!("of {all} keys")))
+    texts.array_windows().any(|[a, b]| *a == moved && b.starts_with(&format!("of {all} keys")))
 }
 
 #[test]

@@ -20,9 +20,9 @@ struct Example<'a> {
 fn examples(markdown: &str) -> Vec<Example<'_>> {
     let paragraphs = Vec::from_iter(markdown.split("\n\n"));
     let mut examples = Vec::new();
-    for pair in paragraphs.windows(2) {
-        if let Some(block) = pair[1].strip_prefix(OPENING) {
-            examples.push(Example { lead: pair[0], text: block.trim_end_matches(['`', '\n']) });
+    for &[lead, next] in paragraphs.array_windows() {
+        if let Some(block) = next.strip_prefix(OPENING) {
+            examples.push(Example { lead, text: block.trim_end_matches(['`', '\n']) });
         }
     }
     examples
@@ -52,7 +52,7 @@ fn run(text: &str) -> Resolved {
 fn words_with_ranges(paragraph: &str) -> BTreeSet<String> {
     let words = Vec::from_iter(paragraph.split(|c: char| !c.is_ascii_alphanumeric()));
     let mut found = BTreeSet::from_iter(words.iter().map(ToString::to_string));
-    for range in words.windows(3) {
+    for range in words.array_windows() {
         if let [first, "to", last] = range
             && let (Some(from), Some(to)) = (first.chars().last(), last.chars().last())
             && let Some(prefix) = first.strip_suffix(from)

@@ -1,6 +1,7 @@
 //! Hunts for violations in every schedule: broken rules are found within a stated budget and handed
 //! back as scenarios that show them, intact protocols are exhausted at a stated bound.
 
+use std::assert_matches;
 use std::io::Write;
 
 use splitbrain::catalog::{self, PROTOCOLS};
@@ -342,7 +343,7 @@ fn each_row_is_offered_for_its_own_rule() {
     for link in ["paxos?promise=break", "paxos?adopt=ignore", "raft?vote=forget", "lock?clock=wall"]
     {
         let (_, pair) = link.split_once('?').expect("a pair");
-        assert!(matches!(&offered(link)[..], [search] if search.contains(pair)), "{link}");
+        assert_matches!(&offered(link)[..], [search] if search.contains(pair), "{link}");
     }
     assert!(offered("paxos?n=5&q1=2")[0].contains("q1=1"));
     for link in

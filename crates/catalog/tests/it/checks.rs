@@ -1,5 +1,7 @@
 //! A property that nothing has put to the test is not checked; it does not hold.
 
+use std::assert_matches;
+
 use splitbrain_base::lang::Lang;
 use splitbrain_catalog::PROTOCOLS;
 use splitbrain_presentation::player::{Moment, Player};
@@ -130,7 +132,7 @@ mod thorough {
         for scenario in from_gallery(0).iter().filter(|it| !["own", "ring"].contains(&it.protocol))
         {
             for (name, check) in checks(&*finished(scenario), 0, Time::ZERO) {
-                assert!(matches!(check, Check::NotChecked(_)), "{name} in {}", link_of(scenario));
+                assert_matches!(check, Check::NotChecked(_), "{name} in {}", link_of(scenario));
             }
         }
     }

@@ -1,5 +1,7 @@
 //! The description of the nodes: what each protocol shows, and that it is true of the run.
 
+use std::assert_matches;
+
 use splitbrain_base::lang::Lang;
 use splitbrain_presentation::clients::ledger::Fate;
 use splitbrain_presentation::cluster::description::{DescribedItem, Description};
@@ -168,7 +170,7 @@ fn the_ledger_gives_each_request_its_fate() {
         requests.map(|request| request.fate(player.event_count())).collect::<Vec<Fate>>()
     };
     assert_eq!(fates("commit?f=26c0"), [Fate::Dropped]);
-    assert!(matches!(fates("commit.transfer")[..], [Fate::Answered { is_retried: false, .. }]));
+    assert_matches!(fates("commit.transfer")[..], [Fate::Answered { is_retried: false, .. }]);
     assert_eq!(fates("paxos?q=5-0-blue&f=1c2.1c3"), [Fate::Waiting { is_retried: false }]);
     let is_retried = |fate: &Fate| matches!(fate, Fate::Answered { is_retried: true, .. });
     assert!(fates("backup.failover").iter().any(is_retried));

@@ -165,7 +165,7 @@ mod thorough {
         let reports = reports(&order);
         assert!(reports.len() > 2);
         assert!(reports.iter().any(|report| report.outcome == Outcome::Shrinking));
-        assert!(reports.windows(2).all(|pair| pair[0].counts.distinct <= pair[1].counts.distinct));
+        assert!(reports.array_windows().all(|[a, b]| a.counts.distinct <= b.counts.distinct));
         let found = reports.last().expect("a report");
         assert_eq!((&found.outcome, found.steps.len()), (&Outcome::Found, 22));
         let player = broken_by(found);

@@ -1,5 +1,7 @@
 //! What the kernel promises, on a protocol made for it and generated scenarios.
 
+use std::assert_matches;
+
 use splitbrain_presentation::run_text;
 use splitbrain_protocols::paxos::Paxos;
 use splitbrain_scenario::gallery::build::requests;
@@ -146,13 +148,13 @@ fn a_named_message_can_be_dropped_delayed_duplicated_and_corrupted() {
         (end, run.trace().time(end.event().expect("an end")))
     };
     let (end, time) = end_of(Fault::Drop { message });
-    assert!(matches!(end, MessageOutcome::Lost { reason: LossReason::Dropped, .. }));
+    assert_matches!(end, MessageOutcome::Lost { reason: LossReason::Dropped, .. });
     assert_eq!(time.us(), strike_at);
     let (end, time) = end_of(Fault::Corrupt { message });
-    assert!(matches!(end, MessageOutcome::Lost { reason: LossReason::Corrupt, .. }));
+    assert_matches!(end, MessageOutcome::Lost { reason: LossReason::Corrupt, .. });
     assert!(time >= due);
     let (end, time) = end_of(Fault::Delay { message, by_us: 5_500 });
-    assert!(matches!(end, MessageOutcome::Delivered { .. }));
+    assert_matches!(end, MessageOutcome::Delivered { .. });
     assert_eq!(time, due + 5_500);
     let copied = plain(vec![at(strike_at, Fault::Duplicate { message })]);
     let run = Run::new(copied).finish();
@@ -243,7 +245,7 @@ fn a_slow_node_takes_its_time_and_a_slow_link_too() {
     });
     let times: Vec<Time> = steps.map(|event| event.time).collect();
     assert!(times.len() > 2);
-    assert!(times.windows(2).all(|pair| pair[1].since(pair[0]) >= 40_000));
+    assert!(times.array_windows().all(|&[a, b]| b.since(a) >= 40_000));
 }
 
 #[test]

@@ -12,7 +12,7 @@ use splitbrain_scenario_testkit::runs;
 fn moment(player: &dyn Player, note: &StoryNote) -> Moment {
     let applied = player.events_until(note.at);
     let last = applied.checked_sub(1).and_then(|last| player.event(last, Lang::En));
-    Moment { applied, time: last.map(|event| event.time).unwrap_or_default() }
+    Moment { applied, time: last.map_or_default(|event| event.time) }
 }
 
 /// The kinds of messages that a text names, by their whole names. Paxos Commit is a protocol.

@@ -27,7 +27,7 @@ fn counts(text: &str) -> Vec<(String, bool)> {
     let count = |at: usize| {
         let (number, noun) = (words[at], *words.get(at + 1)?);
         number.parse::<u64>().ok()?;
-        NOUNS.iter().find(|known| noun.strip_suffix('s').unwrap_or(noun) == **known)?;
+        NOUNS.iter().find(|known| noun.trim_suffix('s') == **known)?;
         let subject = if at >= 2 && words[at - 1] == "of" { words[at - 2] } else { number };
         let wrong_verbs = VERBS.map(|(one, many)| if subject == "1" { many } else { one });
         let is_verb_right = words.get(at + 2).is_none_or(|verb| !wrong_verbs.contains(verb));

@@ -1,5 +1,7 @@
 //! SWIM through the catalog: its measures, its story's figures, and the model checker's verdicts.
 
+use std::assert_matches;
+
 use splitbrain_catalog as catalog;
 use splitbrain_check::model_check;
 use splitbrain_check::model_check::report::{CheckReport, Verdict};
@@ -95,7 +97,7 @@ mod thorough {
         let without_timers = checked("swim?n=3&q=none", "crash=1");
         assert!(without_timers.warnings.iter().any(|it| it.kind == WarningKind::TimerBudget));
         // Sequence numbers grow without bound, so no search sees every fair run.
-        assert!(matches!(without_timers.properties[2].verdict, Verdict::NotChecked(_)));
+        assert_matches!(without_timers.properties[2].verdict, Verdict::NotChecked(_));
         let too_large = checked("swim?n=4&q=none", "timer=3");
         assert!(too_large.properties.iter().all(|it| matches!(it.verdict, Verdict::NotChecked(_))));
     }

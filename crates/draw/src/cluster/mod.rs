@@ -162,7 +162,7 @@ impl PartialEq for ClusterProps {
 
 impl ClusterProps {
     pub fn plan(&self) -> Plan {
-        let cells = self.cells.as_ref().map(|cells| cells.room()).unwrap_or_default();
+        let cells = self.cells.as_ref().map_or_default(|cells| cells.room());
         let plan = Plan::new(&self.picture, &self.view, &self.description, cells);
         Plan { arrangement: self.arrangement, is_compared: self.is_compared, ..plan }
     }
@@ -308,8 +308,7 @@ fn use_cluster(props: &ClusterProps) -> Html {
 
     let stroke = use_state(Vec::new);
     let gesture = CutGesture { props, element: &element, stage: &stage, stroke: &stroke };
-    let Cutting { listeners, links, preview } =
-        props.cutting.map(|draw| draw(&gesture)).unwrap_or_default();
+    let Cutting { listeners, links, preview } = props.cutting.map_or_default(|draw| draw(&gesture));
     let [onpointerdown, onpointermove, onpointerup, onpointercancel] = listeners;
 
     let gliding = props
@@ -431,7 +430,7 @@ fn nodes_props(props: &ClusterProps, stage: &Rc<Stage>, state: &Rc<State>) -> No
                 &props.description.nodes[id.index()],
                 props.lang,
             ),
-            own_cells: props.cells.as_ref().map(|cells| cells.describe(id)).unwrap_or_default(),
+            own_cells: props.cells.as_ref().map_or_default(|cells| cells.describe(id)),
         });
     }
 

@@ -73,7 +73,7 @@ pub fn lay_out(figure: &Figure, lanes: Option<LaneLayer>) -> LaidOut {
 
     let plan = LanePlan::of(&cluster, &overview, &content);
     let size = Size::new(figure.width, plan.height(LANE));
-    let on_bars = lanes.as_ref().map(LaneLayer::on_bars).unwrap_or_default();
+    let on_bars = lanes.as_ref().map_or_default(LaneLayer::on_bars);
 
     let source = Source {
         hue: hues(player, &content.window),

@@ -41,8 +41,9 @@ impl Overlay<'_> {
                 self.label(message, &mut labels, &mut marks);
             }
         }
-        for hop in self.view.hearing.iter().flat_map(|hearing| hearing.path.windows(2)) {
-            let way = self.way(hop[0], hop[1]);
+        for &[from, to] in self.view.hearing.iter().flat_map(|hearing| hearing.path.array_windows())
+        {
+            let way = self.way(from, to);
             marks.push(Shape::line(way, 5.0).tinted("--paper", 0.85));
             marks.push(Shape::line(way, 2.2).colored("--green"));
             marks.push(head(way, 10.0).colored("--green"));

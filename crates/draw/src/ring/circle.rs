@@ -76,7 +76,7 @@ impl Circle {
         let dial = Dial::new(room.centre(), room.width().min(room.height()), least);
 
         let lookup = key.and_then(|key| Lookup::new(view, key));
-        let holders = lookup.as_ref().map(Lookup::holders).unwrap_or_default();
+        let holders = lookup.as_ref().map_or_default(Lookup::holders);
         let discs = discs::place(&dial, view, &holders, least);
 
         // An arc that ends at a disc is named by that disc.

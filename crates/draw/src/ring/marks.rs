@@ -49,7 +49,7 @@ impl Font {
     pub fn fit(self, wordings: &[String], room: f64) -> String {
         match wordings.iter().find(|words| self.width(words) <= room) {
             Some(words) => words.clone(),
-            None => wordings.last().map(|words| self.cut(words, room)).unwrap_or_default(),
+            None => wordings.last().map_or_default(|words| self.cut(words, room)),
         }
     }
 

@@ -65,7 +65,7 @@ fn time_on_lane(diagram: &LaidOut, node: NodeId, seen: Time, point: Point) -> Ti
 fn nearest_arrow(arrows: &[Arrow], seen: Time, point: Point) -> Option<u32> {
     let distances = arrows.iter().filter(|arrow| arrow.sent <= seen).map(|arrow| {
         let course = arrow.course();
-        let parts = course.windows(2).map(|ends| distance_to_segment(point, ends[0], ends[1]));
+        let parts = course.array_windows().map(|&[from, to]| distance_to_segment(point, from, to));
         (arrow.message, parts.fold(f64::MAX, f64::min))
     });
     nearest(distances, ARROW_REACH)

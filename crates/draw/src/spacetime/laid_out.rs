@@ -73,7 +73,7 @@ impl LaidOut {
             content.hidden_nodes.iter().for_each(|node| axes.lanes[node.index()] = NOWHERE);
             (lanes.drawing.overlay)(lanes, &axes, &content.window, *lang)
         };
-        let (mut overlay, annotations) = lanes.as_ref().map(overlay).unwrap_or_default();
+        let (mut overlay, annotations) = lanes.as_ref().map_or_default(overlay);
         if let Some(held) = &source.held {
             overlay.bars.extend((held.bars)(&held.holdings, &source));
         }

@@ -344,7 +344,7 @@ fn revealed(props: &SpacetimeProps) -> Revealed {
 }
 
 fn highlight(props: &SpacetimeProps, content: &Content) -> Highlight {
-    let mut unlabelled = props.lanes.as_ref().map(LaneLayer::on_bars).unwrap_or_default();
+    let mut unlabelled = props.lanes.as_ref().map_or_default(LaneLayer::on_bars);
     if let Some(noted) = &props.noted {
         let events = content.window.marks.iter().map(|mark| mark.event);
         let is_told = |event: &u32| noted.contains(event) || props.selected == Some(*event);

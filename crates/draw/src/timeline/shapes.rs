@@ -40,7 +40,7 @@ pub struct Overlay {
 
 impl Overlay {
     pub fn new(timeline: &Timeline, lanes: Option<&LaneLayer>) -> Overlay {
-        let all = lanes.map_or_else(Vec::new, |lanes| (lanes.drawing.over_rows)(timeline, lanes));
+        let all = lanes.map_or_default(|lanes| (lanes.drawing.over_rows)(timeline, lanes));
         let (lines, badges) =
             all.into_iter().partition(|item| matches!(item.shape, Shape::Line(..)));
         Overlay { lines, badges }
@@ -169,12 +169,11 @@ fn wait(rect: &Rect, hue: &'static str) -> Html {
 fn rounded(points: &[Point]) -> String {
     let [first, .., last] = points else { return String::new() };
     let mut path = format!("M{}", at(*first));
-    for three in points.windows(3) {
-        let corner = three[1];
+    for &[before, corner, after] in points.array_windows() {
         let towards = |other: Point| {
             at(corner.along(corner.direction(other), CORNER_RADIUS.min(corner.distance(other))))
         };
-        path += &format!("L{}Q{} {}", towards(three[0]), at(corner), towards(three[2]));
+        path += &format!("L{}Q{} {}", towards(before), at(corner), towards(after));
     }
     path + "L" + &at(*last)
 }

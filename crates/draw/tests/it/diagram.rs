@@ -61,8 +61,7 @@ impl Look {
 
 /// Tries a point in every pixel of the line, so it shares nothing with the layout's clipping.
 pub fn crosses(line: &[Point], rect: &Rect) -> bool {
-    line.windows(2).any(|pair| {
-        let (a, b) = (pair[0], pair[1]);
+    line.array_windows().any(|&[a, b]| {
         let hull = Rect::around(a.towards(b, 0.5), (a.x - b.x).abs(), (a.y - b.y).abs());
         let steps = a.distance(b).ceil() as u32 + 1;
         let point = |step: u32| a.towards(b, f64::from(step) / f64::from(steps));

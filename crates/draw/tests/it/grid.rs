@@ -126,11 +126,11 @@ fn a_path_follows_messages_in_order_from_the_node_that_concluded() {
         };
         assert_eq!(player.event_messages(learned(path[0])).0, None, "a timer began it");
         assert_eq!(player.outline(learned(node)).map(|event| event.time), Some(time));
-        for hop in path.windows(2) {
-            let heard = learned(hop[1]);
+        for &[from, to] in path.array_windows() {
+            let heard = learned(to);
             let carries = |it: &MessageView| {
-                (it.name.from, it.name.to) == (hop[0], hop[1])
-                    && it.sent_by >= learned(hop[0])
+                (it.name.from, it.name.to) == (from, to)
+                    && it.sent_by >= learned(from)
                     && matches!(it.end, MessageEnd::Delivered { event, .. } if event == heard)
             };
             assert!(messages.iter().any(carries), "{path:?}");

@@ -118,9 +118,9 @@ fn assert_marks_apart(scene: &Scene, size: Size) {
         }
     }
     for name in scene.circles.iter().flat_map(|circle| &circle.names) {
-        for piece in name.leader.windows(2) {
+        for &[from, to] in name.leader.array_windows() {
             for step in 0..=20 {
-                let at = piece[0].towards(piece[1], f64::from(step) / 20.0);
+                let at = from.towards(to, f64::from(step) / 20.0);
                 let crossed = texts.iter().find(|text| distance(&inner(text.rect()), at) == 0.0);
                 assert_eq!(crossed, None, "the leader of {} in {size:?}", name.text.words);
             }

@@ -78,7 +78,7 @@ fn column(measure: Measure) -> String {
 fn results(row: &Row, measures: &[Measure]) -> Vec<String> {
     let value = |measure: &Measure| {
         let places = measure.unit().scale().ilog10();
-        row.get(*measure).map(|value| decimal(value, places)).unwrap_or_default()
+        row.get(*measure).map_or_default(|value| decimal(value, places))
     };
     let cutoff = match row.cutoff {
         None => "",

@@ -150,5 +150,5 @@ impl Experiment {
 pub(crate) fn without_own_story(scenario: Scenario, infos: &[ProtocolInfo]) -> Scenario {
     let entry = scenario.base.and_then(|id| registry::entry(infos, id)).map(|entry| entry.make);
     let make = entry.or(registry::find(infos, scenario.protocol).map(|info| info.plain));
-    Scenario { story: make.map(|make| make().story).unwrap_or_default(), ..scenario.unnamed() }
+    Scenario { story: make.map_or_default(|make| make().story), ..scenario.unnamed() }
 }

@@ -108,9 +108,9 @@ impl Clients {
         let protocol = protocols.make(scenario)?;
         let cluster = &protocol.cluster();
 
-        let forms = protocol.script().map(|script| script.forms_by_node()).unwrap_or_default();
+        let forms = protocol.script().map_or_default(|script| script.forms_by_node());
         let accepts = (info.accepts)(&scenario.params);
-        let script = &protocols.script(scenario).map(|script| script.text).unwrap_or_default();
+        let script = &protocols.script(scenario).map_or_default(|script| script.text);
         let asked = &scenario.requests;
         let role = |node: NodeId| cluster.nodes[node.index()].role.en;
 

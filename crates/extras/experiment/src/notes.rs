@@ -65,9 +65,7 @@ fn of_scenario(
             enumerated(&scenario.requests, |request| scripted::request(&cluster, request)),
             enumerated(&scenario.faults, |fault| scripted::fault(&cluster, fault)),
             scripted::late_inputs(&cluster, scenario).unwrap_or_default(),
-            LocalizedText::same(
-                experiment.regions.map(|it| it.members(&cluster)).unwrap_or_default(),
-            ),
+            LocalizedText::same(experiment.regions.map_or_default(|it| it.members(&cluster))),
         ];
         lists.iter_mut().zip(texts).for_each(|(list, text)| list.push((&setting.label, text)));
     }

@@ -65,7 +65,7 @@ pub fn variables(
     });
     let mut variables: Vec<Variable> = params.collect();
 
-    let constants = protocols.script(scenario).map(|script| script.constants).unwrap_or_default();
+    let constants = protocols.script(scenario).map_or_default(|script| script.constants);
     for (name, value) in constants {
         let prefix = if [LATENCY, LOSS].contains(&&*name) { CONSTANT_PREFIX } else { "" };
         let (key, title) = (format!("{prefix}{name}"), LocalizedText::same(&name));
@@ -103,7 +103,7 @@ pub(crate) fn find<'a>(
             VariableKind::Constant(_) => CONSTANT_PREFIX,
             VariableKind::Latency | VariableKind::Loss => NETWORK_PREFIX,
         };
-        key.strip_prefix(prefix).unwrap_or(key) == bare(&variable.key)
+        key.trim_prefix(prefix) == bare(&variable.key)
     };
     match variables.iter().filter(is_meant).collect::<Vec<_>>()[..] {
         [one, other, ..] => Err(ExperimentError::new(

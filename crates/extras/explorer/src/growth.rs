@@ -89,11 +89,7 @@ pub(crate) fn find<P: Protocol>(
         count(Some(id), protocol.disk(id, &node.synced), is_recent);
     }
     for ((observer, _), is_recent) in samples(observers) {
-        count(
-            None,
-            protocol.hooks().map_or_else(Vec::new, |hooks| hooks.remembered(observer)),
-            is_recent,
-        );
+        count(None, protocol.hooks().map_or_default(|hooks| hooks.remembered(observer)), is_recent);
     }
     let growing =
         tallies.into_iter().rev().filter(|(_, tally)| tally.rises() as usize >= rises_min);

@@ -55,7 +55,7 @@ fn advance<K: Ord>(order: &mut [usize], key: &impl Fn(usize) -> K) -> bool {
 
 /// Moves on to the next permutation in lexicographic order; `false` after the last.
 pub(super) fn next_permutation(items: &mut [usize]) -> bool {
-    let Some(pivot) = items.windows(2).rposition(|pair| pair[0] < pair[1]) else { return false };
+    let Some(pivot) = items.array_windows().rposition(|[a, b]| a < b) else { return false };
     let larger = items.iter().rposition(|item| *item > items[pivot]).unwrap_or(pivot);
     items.swap(pivot, larger);
     items[pivot + 1..].reverse();

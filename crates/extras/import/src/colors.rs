@@ -11,7 +11,7 @@ pub fn without_colors(text: &str) -> Cow<'_, str> {
     let mut plain = parts.next().unwrap_or_default().to_string();
     for part in parts {
         let rest = part.trim_start_matches(|c: char| c.is_ascii_digit() || c == ';' || c == '?');
-        plain += rest.strip_prefix(|c: char| c.is_ascii_alphabetic()).unwrap_or(rest);
+        plain += rest.trim_prefix(|c: char| c.is_ascii_alphabetic());
     }
     Cow::Owned(plain)
 }

@@ -354,7 +354,7 @@ fn unread_zone(text: &str) -> Option<&str> {
 }
 
 fn offset(text: &str) -> Option<(i32, &str)> {
-    let signed = text.strip_prefix(' ').unwrap_or(text);
+    let signed = text.trim_prefix(' ');
     let (parsed, rest) = read(&OFFSETS, signed.strip_prefix(['+', '-', '−'])?).next()?;
     let hours = parsed.hour_24()?;
     let minutes = parsed.minute().unwrap_or(0);

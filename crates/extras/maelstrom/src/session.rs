@@ -145,7 +145,7 @@ impl Session {
 
     /// Returns the entries of the log since the last call.
     pub fn take_log(&mut self) -> Vec<LogEntry> {
-        self.recorder.log.as_mut().map(std::mem::take).unwrap_or_default()
+        self.recorder.log.as_mut().map_or_default(std::mem::take)
     }
 
     /// Keeps a trace, for [`Session::take_trace`]. It has no effect once the run has begun.

@@ -137,5 +137,5 @@ impl Keys {
 }
 
 fn without_return(line: &str) -> &str {
-    line.strip_suffix('\r').unwrap_or(line)
+    line.trim_suffix('\r')
 }

@@ -78,9 +78,9 @@ pub fn configured_routings<const N: usize>(
 
 /// A warning if one of the lists has weights, and the algorithm ignores them.
 pub fn ignored_weights(algorithm: &Algorithm, lists: &[Vec<Member>]) -> Option<LocalizedText> {
-    let mut pairs = lists.iter().flat_map(|members| members.windows(2));
+    let mut pairs = lists.iter().flat_map(|members| members.array_windows());
     let name = algorithm.name();
-    (!algorithm.has_weights() && pairs.any(|pair| pair[0].weight != pair[1].weight)).then(|| {
+    (!algorithm.has_weights() && pairs.any(|[a, b]| a.weight != b.weight)).then(|| {
         localized!(
             "{name} ignores weights: all nodes are treated equally",
             "{name} 会忽略权重：所有节点被同等对待"

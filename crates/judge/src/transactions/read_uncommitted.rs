@@ -115,7 +115,7 @@ fn write_cycle(
 
     for (key, list) in lists {
         let writes: Vec<_> = list.iter().filter_map(|value| committed(key, *value)).collect();
-        writes.windows(2).for_each(|pair| add(key, pair[0], pair[1]));
+        writes.array_windows().for_each(|&[earlier, later]| add(key, earlier, later));
     }
 
     // Only a transaction's last write to a register is a version.

@@ -1,5 +1,6 @@
 //! The judge against slower ones, on generated histories.
 
+use std::assert_matches;
 use std::collections::BTreeMap;
 
 use proptest::prelude::*;
@@ -333,13 +334,13 @@ mod thorough {
                     }
                     Reason::Outdated { newer, known_by, shown_by } => {
                         assert_eq!(operations[*newer].key, read.key);
-                        assert!(matches!(operations[*newer].action, Action::Write(_)));
+                        assert_matches!(operations[*newer].action, Action::Write(_));
                         assert_eq!(operations[*known_by].session, read.session);
                         assert!(*known_by <= broken.operation && !shown_by.is_empty());
                     }
                     Reason::NeverWritten => {}
                     Reason::FailedWrite(write) => {
-                        assert!(matches!(operations[*write].outcome, Outcome::Failed(_)));
+                        assert_matches!(operations[*write].outcome, Outcome::Failed(_));
                     }
                     Reason::Circle(circle) => {
                         assert_eq!(level, Level::Sequential);

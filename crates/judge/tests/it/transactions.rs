@@ -7,6 +7,7 @@ mod definition;
 mod generate;
 mod hermitage;
 
+use std::assert_matches;
 use std::collections::BTreeMap;
 
 use proptest::prelude::*;
@@ -287,7 +288,7 @@ mod thorough {
         transactions[4_000].accesses.insert(0, Access::Read { key: 0, version: None });
         let level = Level::StrictSerializable;
         let verdict = judge(&transactions, VersionOrder::Numbered, level, BUDGET);
-        assert!(matches!(verdict, Verdict::Broken(Violation::Cycle(cycle)) if cycle.len() == 2));
+        assert_matches!(verdict, Verdict::Broken(Violation::Cycle(cycle)) if cycle.len() == 2);
         let answer = first_illegal_response(&transactions, VersionOrder::Numbered, level);
         assert_eq!(answer.map(Outcome::Ok), Some(transactions[4_000].outcome));
     }

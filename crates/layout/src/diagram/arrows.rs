@@ -128,7 +128,7 @@ pub(super) fn fit(
         let stops = |one: &&Partition| one.covers(arrow.ended) && one.separates(sender, receiver);
         let partition =
             if reason == LossReason::Cut { partitions.iter().rfind(stops) } else { None };
-        let cracks = partition.map(|one| crack_positions(axes, order, one)).unwrap_or_default();
+        let cracks = partition.map_or_default(|one| crack_positions(axes, order, one));
         let ahead = cracks.into_iter().map(|crack| (crack - from_lane) * towards);
         end = match ahead.filter(|way| *way > 0.0).reduce(f64::min) {
             Some(way) => {

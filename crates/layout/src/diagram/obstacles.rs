@@ -33,7 +33,7 @@ impl Obstacles {
     }
 
     pub fn add_line(&mut self, points: &[Point]) {
-        self.lines.extend(points.windows(2).map(|pair| [pair[0], pair[1]]));
+        self.lines.extend(points.array_windows::<2>().copied());
     }
 
     pub fn add_box(&mut self, rect: Rect) {

@@ -36,7 +36,7 @@ fn between(axes: &Axes, pair: &[NodeId]) -> f64 {
 
 /// The positions of a partition's zigzags, in the order of the lanes.
 pub(super) fn crack_positions(axes: &Axes, order: &[NodeId], partition: &Partition) -> Vec<f64> {
-    let pairs = order.windows(2).filter(|pair| partition.separates(pair[0], pair[1]));
+    let pairs = order.array_windows().filter(|&&[a, b]| partition.separates(a, b));
     pairs.map(|pair| between(axes, pair)).collect()
 }
 

@@ -172,7 +172,7 @@ impl<'a> Parser<'a> {
             "activate" => self.activate(bare)?,
             "deactivate" => self.deactivate(bare)?,
             "autonumber" => self.number(bare)?,
-            "title" => self.diagram.title = label(rest.strip_prefix(':').unwrap_or(rest)),
+            "title" => self.diagram.title = label(rest.trim_prefix(':')),
             "note" => self.note(rest)?,
             "box" => {
                 let label = label(colour::without_colour(rest));

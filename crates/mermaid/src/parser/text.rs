@@ -79,7 +79,7 @@ fn entity(text: &str) -> Option<&str> {
 /// The length of the `<br>` or `<br/>` with which a text begins.
 fn line_break(text: &str) -> Option<usize> {
     let rest = strip_word(text, "<br")?.trim_start_matches(' ');
-    let rest = rest.strip_prefix('/').unwrap_or(rest).strip_prefix('>')?;
+    let rest = rest.trim_prefix('/').strip_prefix('>')?;
     Some(text.len() - rest.len())
 }
 

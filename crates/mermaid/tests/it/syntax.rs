@@ -1,5 +1,7 @@
 //! What is read, and what is refused.
 
+use std::assert_matches;
+
 use splitbrain_mermaid::detect::{is_marked, is_mermaid};
 use splitbrain_mermaid::diagram::{Arrow, Head, Kind, Side};
 use splitbrain_mermaid::{link, parse};
@@ -60,7 +62,7 @@ fn lanes_have_their_names_boxes_and_order() {
     let boxes = Vec::from_iter(diagram.boxes.iter().map(|it| (&it.label[..], it.lanes.clone())));
     assert_eq!(boxes, [("Front end", 0..=1), ("", 2..=2), ("Disk", 3..=3)]);
     assert!(diagram.participants[0].is_actor);
-    assert!(matches!(&diagram.statements[3].kind, Kind::Note(note) if note.side == Side::Left));
+    assert_matches!(&diagram.statements[3].kind, Kind::Note(note) if note.side == Side::Left);
 }
 
 #[test]

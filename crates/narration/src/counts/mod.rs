@@ -64,7 +64,7 @@ impl Tally {
                 reports.push(report);
             }
         }
-        reports.windows(2).any(|pair| pair[0].tint != pair[1].tint)
+        reports.array_windows().any(|[a, b]| a.tint != b.tint)
     }
 }
 

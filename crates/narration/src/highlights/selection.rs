@@ -184,8 +184,7 @@ fn narrate_event(notes: &mut Vec<Draft>, event: &[&Highlight]) {
 
     let Some(first) = reports.first() else { return };
     let moment = first.moment();
-    let mut sentences =
-        notes.pop_if(|it| it.moment == moment).map_or(Vec::new(), |it| it.sentences);
+    let mut sentences = notes.pop_if(|it| it.moment == moment).map_or_default(|it| it.sentences);
     for sentence in reports.iter().flat_map(|report| Sentence::all_of(report)) {
         let is_repeated_lead = sentences.is_empty() && recent(notes, sentence.key).next().is_some();
         sentences.push(if is_repeated_lead { sentence.dated(first) } else { sentence });

@@ -47,12 +47,12 @@ pub fn cast_of(cue: Cue, cluster: &ClusterInfo) -> Option<Cast> {
 /// The cue of each of the scenario's notes; `None` for one that a user has written or changed.
 pub fn cues(scenario: &Scenario) -> Vec<Option<Cue>> {
     let entry = entry_of(scenario);
-    let built_in = entry.map(|entry| (entry.make)().story.notes).unwrap_or_default();
+    let built_in = entry.map_or_default(|entry| (entry.make)().story.notes);
     let listed = entry.and_then(|entry| cues_of(entry.id)).map_or(&[][..], |cues| cues.notes);
     let cue = |note: &StoryNote| {
         let index = built_in.iter().position(|it| it.at == note.at && it.text == note.text)?;
         let cue = listed.iter().find(|(known, _)| usize::from(*known) == index);
-        Some(cue.map(|(_, cue)| *cue).unwrap_or_default())
+        Some(cue.map_or_default(|(_, cue)| *cue))
     };
     scenario.story.notes.iter().map(cue).collect()
 }

@@ -141,7 +141,7 @@ pub fn note_at(narration: &Narration, at: Moment, lang: Lang, player: &dyn Playe
 
     let mut reached = shown(narration);
     reached.retain(|(_, note)| note.moment <= at);
-    let latest = reached.last().map(|(_, note)| note.moment).unwrap_or_default();
+    let latest = reached.last().map_or_default(|(_, note)| note.moment);
     reached.retain(|(_, note)| {
         note.moment == latest || note.moment.time == latest.time && !is_before_step(player, note)
     });

@@ -222,11 +222,11 @@ pub fn members(
     }
     let mut by_label: Vec<usize> = (0..members.len()).collect();
     by_label.sort_by(|a, b| (&members[*a].label, a).cmp(&(&members[*b].label, b)));
-    let twice = by_label.windows(2).find(|pair| members[pair[0]].label == members[pair[1]].label);
-    if let Some(pair) = twice {
-        let (name, label) = (nodes[pair[1]].name.clone(), members[pair[1]].label.clone());
+    let twice = by_label.array_windows().find(|&&[a, b]| members[a].label == members[b].label);
+    if let Some(&[_, second]) = twice {
+        let (name, label) = (nodes[second].name.clone(), members[second].label.clone());
         let problem = NodeListProblem::SameLabel { name, label };
-        return Err(NodeListError { line: nodes[pair[1]].line, problem });
+        return Err(NodeListError { line: nodes[second].line, problem });
     }
     let refused = |error| NodeListError { line: 0, problem: NodeListProblem::Placement(error) };
     ketama::weigh(&mut members, points).map_err(refused)?;

@@ -42,11 +42,11 @@ pub fn read_servers(text: &str) -> Result<(Vec<Server>, Layout), NodeListError> 
     }
     let mut by_name: Vec<&ListedNode> = servers.iter().map(|server| &server.node).collect();
     by_name.sort_by(|a, b| (&a.name, a.line).cmp(&(&b.name, b.line)));
-    let twice = by_name.windows(2).filter(|pair| pair[0].name == pair[1].name);
-    if let Some(pair) = twice.min_by_key(|pair| pair[1].line) {
-        let name = pair[1].name.clone();
-        let problem = NodeListProblem::Duplicate { name, first: pair[0].line };
-        return Err(NodeListError { line: pair[1].line, problem });
+    let twice = by_name.array_windows().filter(|[a, b]| a.name == b.name);
+    if let Some([first, second]) = twice.min_by_key(|[_, second]| second.line) {
+        let name = second.name.clone();
+        let problem = NodeListProblem::Duplicate { name, first: first.line };
+        return Err(NodeListError { line: second.line, problem });
     }
     Ok((servers, layout))
 }

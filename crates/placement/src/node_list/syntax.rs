@@ -162,7 +162,7 @@ fn read_items(lines: &[(u32, &str)]) -> Nodes {
         let at = |problem| NodeListError { line, problem };
         let items = text.split([',', ';']).map(str::trim);
         let items = items.map(|item| if is_json { item.trim_matches(['[', ']']) } else { item });
-        let items = items.map(|item| unquoted(item.strip_prefix("- ").unwrap_or(item)));
+        let items = items.map(|item| unquoted(item.trim_prefix("- ")));
         let items: Vec<&str> = items.filter(|item| !item.is_empty()).collect();
         let is_number = |item: &&str| whole_number(item).is_some();
         if items.iter().any(is_number) && !items.iter().all(is_number) {

@@ -88,7 +88,7 @@ fn owner_by_definition(ring: &Ring, place: u32) -> u16 {
 fn successive_points_may_be_one_nodes() {
     let labels: Vec<String> = (0..3).map(|i| format!("node-{i}")).collect();
     let ring = ring(&labels);
-    let point = ring.points().windows(2).find(|pair| pair[0].owner == pair[1].owner);
+    let point = ring.points().array_windows().find(|[a, b]| a.owner == b.owner);
     let place = point.expect("two neighbours of one owner")[0].position;
     let list = ring.preference_list(place, 2, Distinct::Points);
     assert_eq!(list[0], list[1]);

@@ -1,5 +1,7 @@
 //! Placement against the real libmemcached, libketama, spymemcached, twemproxy and nginx.
 
+use std::assert_matches;
+
 use splitbrain_placement::node_list::{self, NodeListProblem};
 use splitbrain_placement::software::Software;
 
@@ -30,7 +32,7 @@ fn what_cannot_be_reproduced_is_refused() {
     };
     let unresolved = refusal(Software::Spymemcached, "10.0.0.1:11211\ncache2:11211");
     assert_eq!(unresolved.line, 2);
-    assert!(matches!(unresolved.problem, NodeListProblem::NoAddress { .. }));
+    assert_matches!(unresolved.problem, NodeListProblem::NoAddress { .. });
     assert!(refusal(Software::Nginx, "a:80 4000000000").to_string().starts_with("too many points"));
 }
 

@@ -57,7 +57,7 @@ macro_rules! erase {
             })*
 
             $($(fn $word(&self $(, $about: $kind)*) -> $text {
-                self.words().map(|words| $words::$word(words $(, $about)*)).unwrap_or_default()
+                self.words().map_or_default(|words| $words::$word(words $(, $about)*))
             })*)?
         }
     };

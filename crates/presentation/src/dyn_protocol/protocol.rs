@@ -144,7 +144,8 @@ trait ErasedProtocol {
         let mut typed = Vec::new();
         self.0.observe(seen.edit(), &TypedWorld::new(world), &mut typed);
         for Observation { finding, bears_on, violates, kind } in typed {
-            found.push(Observation { finding: Value::displayable(finding), bears_on, violates, kind });
+            let finding = Value::displayable(finding);
+found.push(Observation { finding, bears_on, violates, kind });
         }
     }
 

@@ -49,7 +49,7 @@ trait ErasedRing {
 
 trait ErasedRingWords {
     fn reports(&self, seen: &OrDefault, event: u32) -> Vec<Report> {
-        seen.get().map_or_else(Vec::new, |seen| self.0.ring_view().reports(seen, event))
+        seen.get().map_or_default(|seen| self.0.ring_view().reports(seen, event))
     }
 
     fn has_put_off_retry(&self, seen: &OrDefault) -> bool {

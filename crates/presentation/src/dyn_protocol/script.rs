@@ -110,7 +110,7 @@ impl<P: ProtocolView> ScriptView<DynProtocol> for Erased<P> {
     ) -> Vec<(NodeId, &'static str)> {
         let world = TypedWorld::new(world);
         let read = |seen| self.typed_script().variables_read(property, seen, &world);
-        seen.get().map(read).unwrap_or_default()
+        seen.get().map_or_default(read)
     }
 
     fn ran(&self, react: &mut dyn FnMut()) -> Vec<RanPart> {

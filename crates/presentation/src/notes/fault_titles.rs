@@ -328,8 +328,7 @@ fn other_titles(player: &dyn Player, faults: &[&Fault], at: At) -> Titles {
             )
         }
         _ => {
-            let text =
-                |lang| player.event(at.event, lang).map(|event| event.text).unwrap_or_default();
+            let text = |lang| player.event(at.event, lang).map_or_default(|event| event.text);
             LocalizedText::new(text(Lang::En), text(Lang::Zh))
         }
     };

@@ -87,7 +87,7 @@ fn short_label(player: &dyn Player, fault: &Fault, at: At) -> Option<LocalizedTe
 fn healed(player: &dyn Player, at: At) -> LocalizedText {
     let before = Moment { applied: at.event, time: at.time };
     let picture = player.picture(before);
-    let side = picture.partition.as_ref().map(|(_, side)| side.as_slice()).unwrap_or_default();
+    let side = picture.partition.as_ref().map_or_default(|(_, side)| side.as_slice());
     match cut_off(side, &player.groups(&picture, before))[..] {
         [node] if !side.is_empty() => {
             let node = name(player.cluster(), node);

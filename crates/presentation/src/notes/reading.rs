@@ -183,7 +183,7 @@ pub fn with_roles<const N: usize>(
     mut texts: [LocalizedText; N],
     cluster: &ClusterInfo,
 ) -> [LocalizedText; N] {
-    if cluster.nodes.windows(2).all(|pair| pair[0].role == pair[1].role) {
+    if cluster.nodes.array_windows().all(|[a, b]| a.role == b.role) {
         return texts;
     }
     let (mut in_english, mut in_chinese) = (Vec::new(), Vec::new());

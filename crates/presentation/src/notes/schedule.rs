@@ -211,7 +211,7 @@ mod tests {
         };
         assert_eq!(ms(0, 10), 1_200.0);
         assert!((ms(10, 150) - STRETCH_MS_MAX - SKIP_MS).abs() < 1.0, "{}", ms(10, 150));
-        assert!(stretches.windows(2).all(|pair| pair[0].to == pair[1].from));
+        assert!(stretches.array_windows().all(|[a, b]| a.to == b.from));
     }
 
     #[test]

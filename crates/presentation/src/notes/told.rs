@@ -103,7 +103,7 @@ fn in_flight_between(player: &dyn Player, from: Moment, at: Moment) -> Vec<Messa
 /// A large window has no labels. Only the latest messages need them.
 fn labelled(player: &dyn Player, mut messages: Vec<MessageView>) -> Vec<MessageView> {
     for message in messages.iter_mut().rev().take(LABELLED_MAX) {
-        message.label = player.message(message.id).map(|view| view.label).unwrap_or_default();
+        message.label = player.message(message.id).map_or_default(|view| view.label);
     }
     messages
 }

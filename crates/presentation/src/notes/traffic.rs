@@ -59,7 +59,7 @@ impl Traffic {
             traffic.add((write.from, write.to.unwrap_or(write.from)));
         }
         // An interval is drawn to scale, however long it is. A wrong clock can put it out of range.
-        let intervals = player.script().map(|script| script.intervals(range)).unwrap_or_default();
+        let intervals = player.script().map_or_default(|script| script.intervals(range));
         let within = intervals.into_iter().map(|(from, to)| (from.max(range.0), to.min(range.1)));
         traffic.busy.extend(within.filter(|(from, to)| from < to));
         // Only an imported trace returns marks here. Each of its lines is worth seeing.
@@ -123,7 +123,7 @@ fn typical_flight_us(window: &Window) -> u64 {
     });
     let mut lengths: Vec<u64> = flights.filter(|us| *us > 0).collect();
     if lengths.is_empty() {
-        let gaps = window.marks.windows(2).map(|pair| pair[1].time.since(pair[0].time));
+        let gaps = window.marks.array_windows().map(|[a, b]| b.time.since(a.time));
         lengths.extend(gaps.filter(|us| *us > 0));
     }
     lengths.sort_unstable();

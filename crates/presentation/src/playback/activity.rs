@@ -102,9 +102,9 @@ impl<P: ProtocolView> Playback<P> {
     /// Detects a livelock. Returns the time at which the goal's losses after `from` exceeded
     /// `GOAL_LOSSES_MAX`, provided that it is still being lost near the end of the run.
     fn livelock_since(&self, from: Time, timeout_us: u64) -> Option<Time> {
-        let changes = self.run.trace().goals.windows(2);
-        let lost = changes.filter(|pair| pair[0].2 == Goal::Reached && pair[1].1 > from);
-        let mut losses = lost.map(|pair| pair[1].1).skip(GOAL_LOSSES_MAX);
+        let changes = self.run.trace().goals.array_windows();
+        let lost = changes.filter(|[(.., goal), (_, at, _)]| *goal == Goal::Reached && *at > from);
+        let mut losses = lost.map(|[_, (_, at, _)]| *at).skip(GOAL_LOSSES_MAX);
         let since = losses.next()?;
         let last = losses.last()?;
         let wait_us = Activity { timeout_us, ..Activity::default() }.patience_us();

@@ -33,7 +33,7 @@ impl BeliefLog {
         if std::mem::replace(known_stamp, stamp) == stamp && stamp.is_some() {
             return;
         }
-        let beliefs = state.map(|state| view.beliefs(observer, state)).unwrap_or_default();
+        let beliefs = state.map_or_default(|state| view.beliefs(observer, state));
         // Merges the two lists, in each of which a missing belief is the default.
         let mut old = known.iter().peekable();
         let mut new = beliefs.iter().peekable();

@@ -57,12 +57,11 @@ impl<P: ProtocolView> ClientRun for Playback<P> {
     }
 
     fn acts(&self, event: u32) -> Vec<ClientAct> {
-        self.inspection().map_or_else(Vec::new, |table| (table.client_acts)(self, event))
+        self.inspection().map_or_default(|table| (table.client_acts)(self, event))
     }
 
     fn responses_and_write(&self, event: u32) -> (Vec<String>, bool) {
-        self.inspection()
-            .map_or_else(Default::default, |table| (table.responses_and_write)(self, event))
+        self.inspection().map_or_default(|table| (table.responses_and_write)(self, event))
     }
 
     fn short_holding(&self) -> ShortHolding {

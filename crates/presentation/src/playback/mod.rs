@@ -451,7 +451,7 @@ impl<P: ProtocolView> Player for Playback<P> {
     }
 
     fn event_details(&self, event: u32) -> EventDetails {
-        self.examination().map_or_else(EventDetails::default, |table| (table.details)(self, event))
+        self.examination().map_or_default(|table| (table.details)(self, event))
     }
 
     fn belief_changes(&self) -> Option<&[BeliefChange]> {
@@ -464,7 +464,7 @@ impl<P: ProtocolView> Player for Playback<P> {
     }
 
     fn checks(&self, properties: &[PropertyView], at: Moment) -> Vec<Check> {
-        self.inspection().map_or_else(Vec::new, |table| (table.checks)(self, properties, at))
+        self.inspection().map_or_default(|table| (table.checks)(self, properties, at))
     }
 
     fn filtered_window(
@@ -474,7 +474,7 @@ impl<P: ProtocolView> Player for Playback<P> {
         keeps_message: &dyn Fn(u32) -> bool,
         keeps_event: &dyn Fn(u32) -> bool,
     ) -> Window {
-        self.inspection().map_or_else(Window::default, |table| {
+        self.inspection().map_or_default(|table| {
             (table.window)(self, times, marks_max, keeps_message, keeps_event)
         })
     }
@@ -486,7 +486,7 @@ impl<P: ProtocolView> Player for Playback<P> {
     }
 
     fn cone(&self, event: u32) -> Cone {
-        self.examination().map_or_else(Cone::default, |table| (table.cone)(self, event))
+        self.examination().map_or_default(|table| (table.cone)(self, event))
     }
 
     fn fault_outcomes(&self) -> Vec<FaultOutcome> {
@@ -508,7 +508,7 @@ impl<P: ProtocolView> Player for Playback<P> {
     }
 
     fn timeline(&self) -> String {
-        self.examination().map_or_else(String::new, |table| (table.timeline)(self))
+        self.examination().map_or_default(|table| (table.timeline)(self))
     }
 }
 

@@ -126,7 +126,7 @@ impl<P: ProtocolView> Playback<P> {
                 node.unsynced.as_ref().map(|after| StatePart::Write { me, before, after })
             }
         };
-        part.map_or_else(Vec::new, |part| self.protocol().rows(part, lang))
+        part.map_or_default(|part| self.protocol().rows(part, lang))
     }
 
     fn locks(&self, id: NodeId, node: &Node<P>, now: Time) -> Vec<LockView> {

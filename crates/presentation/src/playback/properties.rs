@@ -241,9 +241,9 @@ impl<P: ProtocolView> Playback<P> {
             .iter()
             .rev()
             .find(|(_, found)| found.bears_on.contains(&property));
-        latest
-            .map(|(_, found)| pick(self.protocol().finding(&found.finding, naming), lang))
-            .unwrap_or_default()
+        latest.map_or_default(|(_, found)| {
+            pick(self.protocol().finding(&found.finding, naming), lang)
+        })
     }
 
     fn progress_property(

@@ -43,7 +43,7 @@ impl<P: ProtocolView> ScriptMethods<P> {
 
 impl<P: ProtocolView> ScriptRun for Playback<P> {
     fn forms_by_node(&self) -> FormsByNode {
-        self.protocol().script().map(|script| script.forms_by_node()).unwrap_or_default()
+        self.protocol().script().map_or_default(|script| script.forms_by_node())
     }
 
     fn marks(&self) -> Option<Marks> {
@@ -103,7 +103,7 @@ impl<P: ProtocolView> ScriptRun for Playback<P> {
     }
 
     fn variables_read(&self, violation: &ViolationView) -> Vec<(NodeId, &'static str)> {
-        self.analysis().map_or_else(Vec::new, |table| (table.variables_read)(self, violation))
+        self.analysis().map_or_default(|table| (table.variables_read)(self, violation))
     }
 
     fn ran(&self, event: u32) -> Vec<RanPart> {

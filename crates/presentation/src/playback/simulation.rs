@@ -70,7 +70,7 @@ impl<P: ProtocolView> SimulatedRun for Playback<P> {
 
     fn debug_message(&self, id: u32) -> String {
         let message = self.run.trace().messages.get(id as usize);
-        message.map(|record| self.debug_text(&record.message)).unwrap_or_default()
+        message.map_or_default(|record| self.debug_text(&record.message))
     }
 }
 

@@ -12,7 +12,7 @@ use crate::script::requests::FormsByNode;
 const UNNAMED_REQUEST: &str = "go";
 
 pub fn forms_by_node(player: &dyn Player) -> FormsByNode {
-    player.script().map(|script| script.forms_by_node()).unwrap_or_default()
+    player.script().map_or_default(|script| script.forms_by_node())
 }
 
 /// [`FormsByNode::told`] for the forms of a player.

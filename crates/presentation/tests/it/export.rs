@@ -66,9 +66,8 @@ fn mermaid_shows_what_each_node_did_in_order() {
         }
         for lane in &mut lanes {
             lane.sort_unstable();
-            let is_in_order =
-                |pair: &[(usize, usize)]| pair[0].0 == pair[1].0 || pair[0].1 < pair[1].1;
-            assert!(lane.windows(2).all(is_in_order), "{lane:?}");
+            let is_in_order = |[a, b]: &[(usize, usize); 2]| a.0 == b.0 || a.1 < b.1;
+            assert!(lane.array_windows().all(is_in_order), "{lane:?}");
         }
         let arrows = lines.iter().filter(|line| matches!(line, Line::Arrow { .. })).count();
         assert_eq!(lines.len() - arrows, has_notes.iter().filter(|has| **has).count());
@@ -107,8 +106,8 @@ fn every_format_says_what_is_violated() {
 mod thorough {
     use super::*;
 
-    /// ADR-015: every state gives a value to every variable, maps are lists of pairs, and what is said of
-    /// a node is what the page says at that moment.
+    /// ADR-015: every state gives a value to every variable, maps are lists of pairs, and what is
+    /// said of a node is what the page says at that moment.
     #[test]
     fn an_itf_trace_has_every_node_after_every_event() {
         for player in players() {

@@ -55,7 +55,7 @@ pub fn listing(files: &[Facts], folders: &[Folder]) -> Result<String> {
 }
 
 fn ordered(facts: &Facts) -> Result<String> {
-    Ok(facts.file.get("order").map(|_| format!("{:?},\n", facts.id)).unwrap_or_default())
+    Ok(facts.file.get("order").map_or_default(|_| format!("{:?},\n", facts.id)))
 }
 
 fn title(facts: &Facts) -> Result<String> {

@@ -236,7 +236,7 @@ fn judge_clients(
     for client in script.nodes.iter().filter(|node| script.role(node.id).is_client()) {
         let at = world.node(NodeId(client.id));
         let state = at.state.and_then(|state| state.client.as_ref());
-        let sessions = state.map(|state| state.sessions(at.writing)).unwrap_or_default();
+        let sessions = state.map_or_default(|state| state.sessions(at.writing));
         let mut looks: Vec<Option<&Session>> =
             Session::after(seen.clients.seen(client.id), &sessions)
                 .iter()

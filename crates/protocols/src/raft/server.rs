@@ -63,7 +63,7 @@ impl LogServer<Raft> for Server {
             term,
             voted_for,
             commit: log.start().index,
-            machine: log.snapshot().map_or_else(Machine::default, |it| it.machine.clone()),
+            machine: log.snapshot().map_or_default(|it| it.machine.clone()),
             log,
             role: Role::Follower,
             hears: None,

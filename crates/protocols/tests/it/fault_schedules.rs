@@ -2,6 +2,7 @@
 //! violated, and once no new faults occur it makes progress whenever its observer says that it can.
 //! `make schedules` runs 100,000 for each protocol, or as many as `FAULT_SCHEDULES` says.
 
+use std::assert_matches;
 use std::sync::atomic::{AtomicU64, Ordering};
 use std::thread;
 
@@ -176,8 +177,9 @@ mod thorough {
             let (mut added, mut swapped, mut refused) = (0, 0, 0);
             for seed in 0..200 {
                 let (judged, standing) = judged(protocol, seed, "on");
-                assert!(
-                    matches!(standing, Status::Holds | Status::Unasked),
+                assert_matches!(
+                    standing,
+                    Status::Holds | Status::Unasked,
                     "{protocol}, seed {seed}"
                 );
                 let answered =

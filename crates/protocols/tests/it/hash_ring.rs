@@ -1,6 +1,8 @@
 //! The ring over generated runs: nothing acknowledged is lost whatever happens, all is where it
 //! belongs once everything is healed, and each property is seen to fail when its rule is broken.
 
+use std::assert_matches;
+
 use splitbrain_base::lang::Lang;
 use splitbrain_catalog as catalog;
 use splitbrain_presentation::player::{Moment, Player, Verdict};
@@ -461,8 +463,8 @@ mod thorough {
         }
     }
 
-    /// Nodes join, leave, return, crash and restart, one after the other and with time to hear of it:
-    /// also with an anchor, only keys of the node that changed move, and all come to one table.
+    /// Nodes join, leave, return, crash and restart, one after the other and with time to hear of
+    /// it: also with an anchor, only keys of the node that changed move, and all come to one table.
     #[test]
     fn an_anchor_moves_only_what_it_must_while_all_hear_of_changes_in_order() {
         const STEP: u64 = 2_000;
@@ -514,7 +516,7 @@ mod thorough {
             }
             let end = Moment { applied: player.event_count(), time: Time::from_ms(at) };
             let goal = player.properties(end, Lang::En).pop().expect("the goal");
-            assert!(matches!(goal.verdict, Verdict::Holds), "{link}: {}", goal.text);
+            assert_matches!(goal.verdict, Verdict::Holds, "{link}: {}", goal.text);
         }
     }
 
@@ -532,7 +534,7 @@ mod thorough {
             let picture = player.ring().picture(None, end).expect("a ring");
             assert_eq!(picture.disagreeing, Vec::<NodeId>::new(), "{link}");
             let goal = player.properties(end, Lang::En).pop().expect("the goal");
-            assert!(matches!(goal.verdict, Verdict::Holds), "{link}: {}", goal.text);
+            assert_matches!(goal.verdict, Verdict::Holds, "{link}: {}", goal.text);
         }
     }
 
@@ -578,7 +580,7 @@ mod thorough {
             assert_eq!(violated_in(&*player), Vec::<&str>::new(), "{link}");
             let end = Moment { applied: player.event_count(), time: Time::from_ms(9_000) };
             let goal = player.properties(end, Lang::En).pop().expect("the goal");
-            assert!(matches!(goal.verdict, Verdict::Holds), "{link}: {}", goal.text);
+            assert_matches!(goal.verdict, Verdict::Holds, "{link}: {}", goal.text);
         }
         let alone = "ring?r=1&gossip=200&f=1000c1.1100w1&until=2000";
         assert!(violated(&open(alone)).contains(&DURABILITY), "the only copy was there");

@@ -58,7 +58,7 @@ fn reasons_for(payload: &str, choose: fn(&[Promise]) -> Option<&Promise>) -> Vec
         value: value_text(one.access.action.value()),
         is_read: matches!(one.access.action, Action::Read(_)),
         asked: format!("{} ms", one.asked.time),
-        answered: one.answered().map(|at| format!("{} ms", at.time)).unwrap_or_default(),
+        answered: one.answered().map_or_default(|at| format!("{} ms", at.time)),
     };
     let Some(chosen) = choose(&broken(&*player)).copied() else { return Vec::new() };
     let sentences = judged.reasons(chosen, &text);
@@ -276,8 +276,8 @@ mod thorough {
         }
     }
 
-    /// Gets that go to all replicas in turn find every finished put. During one they may find the new
-    /// value and then the old one: that is regular and not atomic (Lamport, 1986).
+    /// Gets that go to all replicas in turn find every finished put. During one they may find the
+    /// new value and then the old one: that is regular and not atomic (Lamport, 1986).
     #[test]
     fn reads_from_all_replicas_find_what_their_client_wrote() {
         let own = Promise::Consistency(Level::ReadYourWrites);

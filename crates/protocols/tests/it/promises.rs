@@ -197,8 +197,7 @@ mod thorough {
             let text = fs::read_to_string(repo_path(file)).expect("a readable file");
             let (before, rest) = text.split_once(HEADING).expect("the heading of the table");
             let (intro, old) = rest.split_once("\n| ").expect("the table");
-            let after =
-                old.split_once("\n\n").map(|(_, after)| format!("\n{after}")).unwrap_or_default();
+            let after = old.split_once("\n\n").map_or_default(|(_, after)| format!("\n{after}"));
             let new = format!("{before}{HEADING}{intro}\n{}{after}", table(&rows, lang));
             assert_snapshot(repo_path(file), &new);
         }

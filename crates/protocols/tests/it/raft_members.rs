@@ -83,8 +83,8 @@ fn check_votes(cases: &[Json]) {
     }
 }
 
-/// What comes of these changes: `v1` makes S1 a voter, `l1` a learner, `r1` neither, and `u1` changes
-/// nothing. There is no server 0.
+/// What comes of these changes: `v1` makes S1 a voter, `l1` a learner, `r1` neither, and `u1`
+/// changes nothing. There is no server 0.
 fn changed(members: Members, changes: &Json) -> Members {
     let changes = changes.as_array().expect("changes").iter().filter_map(Json::as_str);
     changes.map(|change| change.split_at(1)).filter(|(_, number)| *number != "0").fold(
@@ -134,7 +134,7 @@ fn configurations_follow_each_other_as_in_etcd() {
             let Members { voters, outgoing, learners } = members;
             let only_learn = learners.without(outgoing);
             let found = [voters, outgoing, only_learn, learners.without(only_learn)];
-            let listed = |field| step.get(field).map(servers).unwrap_or_default();
+            let listed = |field| step.get(field).map_or_default(servers);
             let expected = ["voters", "outgoing", "learners", "learners_next"].map(listed);
             assert_eq!(found, expected, "{name}: {step}");
         }
@@ -215,7 +215,7 @@ fn change(change: Change) -> Request {
 
 fn voters(cluster: &Cluster, number: usize) -> String {
     let members = cluster.servers()[number - 1].log.members();
-    members.map_or_else(String::new, |(_, members)| members.to_string())
+    members.map_or_default(|(_, members)| members.to_string())
 }
 
 /// A learner, as in section 4.2.1.
@@ -243,7 +243,8 @@ fn a_learner_gets_the_log_and_counts_only_once_it_is_promoted() {
     assert_eq!(voters(&cluster, 4), "{S1 S2 S3 S4}");
 }
 
-/// Joint consensus with learners, as in section 4.3: who is to learn only votes until it is released.
+/// Joint consensus with learners, as in section 4.3: who is to learn only votes until it is
+/// released.
 #[test]
 fn voters_become_learners_when_both_groups_have_agreed() {
     let mut cluster = Cluster::with(5, &[], &[("members", "3")]);
@@ -333,7 +334,8 @@ fn the_leader_of_two_leads_until_its_removal_is_committed() {
     assert_eq!(leaders(&cluster).len(), 1);
 }
 
-/// Figure 4.7 of the dissertation: its log is as new as those of 2 and 3, so pre-vote does not help.
+/// Figure 4.7 of the dissertation: its log is as new as those of 2 and 3, so pre-vote does not
+/// help.
 #[test]
 fn a_server_that_is_removed_disrupts_unless_votes_are_refused_while_a_leader_is_heard() {
     let after_removal = |with: &[&str]| {

@@ -1,5 +1,6 @@
 //! Raft message by message, held against tables: one state, one message, the state after.
 
+use std::assert_matches;
 use std::fs;
 
 use serde_json::Value as Json;
@@ -298,7 +299,8 @@ fn leaders_go_back_as_fast_as_those_of_etcd() {
     }
 }
 
-/// TestRestoreIgnoreSnapshot of etcd-io/raft: a log that has the last entry of a snapshot stays whole.
+/// TestRestoreIgnoreSnapshot of etcd-io/raft: a log that has the last entry of a snapshot stays
+/// whole.
 #[test]
 fn an_old_snapshot_leaves_the_log_as_it_is() {
     let mut follower = Alone::new(2, 0, &[1, 1, 1], 1, None);
@@ -421,7 +423,7 @@ fn a_leader_votes_for_a_rival_only_in_a_later_term() {
     leader.lead(&[]);
     let end = Position { term: 5, index: 8 };
     assert!(!leader.votes(ServerId(2), 5, end));
-    assert!(matches!(leader.server().role, Role::Leader(_)));
+    assert_matches!(leader.server().role, Role::Leader(_));
     assert!(leader.votes(ServerId(2), 6, end));
     assert_eq!(leader.server().role, Role::Follower);
 }

@@ -1,5 +1,7 @@
 //! Histories that scripts record, judged while they run.
 
+use std::assert_matches;
+
 use splitbrain_base::lang::Lang;
 use splitbrain_catalog::own_scripts;
 use splitbrain_check::search_violation;
@@ -203,7 +205,7 @@ fn what_is_undecided_or_untested_does_not_hold() {
         assert_eq!(RunVerdict::of_run(&*player).with_gap(Gap::Unknown).count(), 1);
     }
     let unread = recording("serializable", "begin(1); write(1, 'x', 1); commit(1)");
-    assert!(matches!(checks(&*unread)[0], Check::NotChecked(_)));
+    assert_matches!(checks(&*unread)[0], Check::NotChecked(_));
     let endless = "node A { let n = 0
         every tick(1) {
             for k in [1, 2, 3, 4] { n += 1; history begin(n); history read(n, k, 0) }
@@ -223,7 +225,7 @@ fn a_wrong_record_is_an_error_with_its_place() {
         assert_eq!(violated_in(&*player), ["The script runs"]);
         assert!(texts(&*player, Lang::En)[0].starts_with(why), "{statements}");
         assert_ne!(texts(&*player, Lang::Zh), texts(&*player, Lang::En));
-        assert!(matches!(checks(&*player)[0], Check::NotChecked(_)));
+        assert_matches!(checks(&*player)[0], Check::NotChecked(_));
     }
 }
 

@@ -106,7 +106,7 @@ fn the_parts_that_ran_are_known_for_every_event() {
                 on request { if n > 5 { n = 9 } else { n = 3 } } }\nask A at 10";
     let player = finished(&scenario(text));
     let ran = |event: u32| -> Vec<(String, Option<String>)> {
-        let parts = player.script().map_or_else(Vec::new, |script| script.ran(event)).into_iter();
+        let parts = player.script().map_or_default(|script| script.ran(event)).into_iter();
         let source = |(from, to): (u32, u32)| text[from as usize..to as usize].to_string();
         parts.map(|part| (source(part.range), part.value)).collect()
     };

@@ -1,5 +1,7 @@
 //! The words, bars, marks, quorums and endings that scripts declare.
 
+use std::assert_matches;
+
 use splitbrain_base::lang::Lang;
 use splitbrain_catalog::own_scripts;
 use splitbrain_presentation::player::{Moment, Player};
@@ -123,7 +125,7 @@ fn marks_belong_to_the_events_of_their_notes() {
     let cut = played(CUT).script().unwrap().marks().unwrap();
     let times: Vec<Time> = cut.notes.iter().map(|note| note.at.time).collect();
     assert_eq!(times, [15, 26, 26].map(Time::from_ms));
-    assert!(matches!(&cut.notes[0].mark, NoteMark::Cut(name) if name.zh == "快照"));
+    assert_matches!(&cut.notes[0].mark, NoteMark::Cut(name) if name.zh == "快照");
     let player = played(INTERVALS);
     let first = player.script().unwrap().marks().unwrap().notes.remove(0);
     let NoteMark::Interval { from, to, .. } = first.mark else { panic!("{first:?}") };

@@ -22,7 +22,7 @@ fn check_against_protocol(folder: &Folder) -> Result<()> {
         let entry = catalog::entry(&format!("{}.{}", info.id, story.name));
         let entry = entry.ok_or(story.file.error("its list is not in `Gallery::ENTRIES`"))?;
         let scenario = (entry.make)();
-        let rules = own_scripts::script_of(&scenario).map(own_scripts::rules).unwrap_or_default();
+        let rules = own_scripts::script_of(&scenario).map_or_default(own_scripts::rules);
         let rules: Vec<&str> = rules.iter().map(|rule| rule.name.as_str()).collect();
         check_values(&story.file, info.specs, &rules)?;
         for table in [Some(&story.file), story.file.get("experiment")].into_iter().flatten() {

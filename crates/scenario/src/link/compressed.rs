@@ -118,5 +118,5 @@ fn error(payload: &str, kind: LinkErrorKind, at: Option<usize>) -> LinkError {
     let rest = at.and_then(|at| payload.get(at..));
     let text = rest.and_then(|rest| rest.chars().next());
     let position = at.and_then(|at| Some(payload.get(..at)?.chars().count() + 1));
-    LinkError::new(kind, position, text.map(String::from).unwrap_or_default())
+    LinkError::new(kind, position, text.map_or_default(String::from))
 }

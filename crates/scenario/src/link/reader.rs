@@ -128,7 +128,7 @@ impl<'a> Reader<'a> {
                     return LinkError::of_whole(kind);
                 };
                 let text = self.payload.get(at..).and_then(|rest| rest.chars().next());
-                self.error(kind, at, &text.map(String::from).unwrap_or_default())
+                self.error(kind, at, &text.map_or_default(String::from))
             }
         }
     }

@@ -51,7 +51,7 @@ impl<'a> Word<'a> {
 
     /// Gives a slice of this word's text its place.
     pub fn part(&self, text: &'a str) -> Word<'a> {
-        let offset = text.as_ptr().addr() - self.text.as_ptr().addr();
+        let offset = self.text.substr_range(text).map_or(0, |range| range.start);
         Word { text, line: self.line, start: self.start + offset }
     }
 

@@ -39,7 +39,7 @@ fn scenarios_that_come_with_the_program_are_well_formed() {
 fn plain_story(scenario: &Scenario) -> Story {
     let protocols = protocols();
     let info = protocols.iter().find(|info| info.id == scenario.protocol);
-    info.map(|info| (info.plain)().story).unwrap_or_default()
+    info.map_or_default(|info| (info.plain)().story)
 }
 
 /// The scenarios whose links are damaged in every way.

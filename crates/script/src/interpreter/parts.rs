@@ -53,8 +53,8 @@ impl Machine<'_> {
         Ok(match part {
             Part::Sum => self.sum(range, items)?,
             Part::IsSorted => Value::Bool(items.is_sorted()),
-            Part::Same => Value::Bool(items.windows(2).all(|two| two[0] == two[1])),
-            Part::Distinct => Value::Bool(items.windows(2).all(|two| two[0] != two[1])),
+            Part::Same => Value::Bool(items.array_windows().all(|[a, b]| a == b)),
+            Part::Distinct => Value::Bool(items.array_windows().all(|[a, b]| a != b)),
             Part::Values => match of {
                 Value::Map(entries) => {
                     Value::list(entries.list.iter().map(|(_, value)| value.clone()).collect())

@@ -28,7 +28,7 @@ pub fn resolve_all<'a>(
     resolver.recovery = Some(Recovery { errors: Vec::new(), lost, count: 0 });
     // It fails only after `RECOVERIES_MAX` errors.
     let _ = resolver.attempt(|resolver| resolver.run(declarations));
-    resolver.recovery.map(|recovery| recovery.errors).unwrap_or_default()
+    resolver.recovery.map_or_default(|recovery| recovery.errors)
 }
 
 impl<'a, E: Complaint> Resolver<'a, E> {

@@ -1,5 +1,6 @@
 //! Which words link to the glossary.
 
+use std::assert_matches;
 use std::collections::BTreeMap;
 use std::fs;
 
@@ -85,7 +86,7 @@ fn mentions_are_whole_characters_in_any_text() {
         let text = format!("{a}{b}{a}");
         for mention in [Lang::En, Lang::Zh].into_iter().flat_map(|lang| mentions(&text, lang)) {
             let word = text.get(mention.bytes);
-            assert!(matches!(word, Some("quorum" | "quorums" | "脑裂")), "{word:?} in {text}");
+            assert_matches!(word, Some("quorum" | "quorums" | "脑裂"), "{word:?} in {text}");
         }
     }
 }
@@ -112,7 +113,7 @@ fn the_search_finds_a_definition_after_the_story() {
     for query in ["split vote", "hinted handoff", "防护令牌"] {
         let found = ids(&search(query));
         let place = found.iter().position(|id| id.starts_with("glossary#"));
-        assert!(matches!(place, Some(1..8)), "{query}: {found:?}");
+        assert_matches!(place, Some(1..8), "{query}: {found:?}");
     }
     assert!(ids(&search("quorum definition"))[..3].contains(&"glossary#quorum"));
 }

@@ -159,7 +159,7 @@ impl<P: Protocol> Simulation<P> {
 
     /// Returns the actions recorded since the last call.
     pub fn take_actions(&mut self) -> Vec<Action<P>> {
-        self.actions.as_mut().map(std::mem::take).unwrap_or_default()
+        self.actions.as_mut().map_or_default(std::mem::take)
     }
 
     /// Returns the current world. Messages in flight are in [`Simulation::flights`] instead.

@@ -85,7 +85,7 @@ impl<P: Protocol> World<P> {
     /// Returns how many twins, lies and bit rot faults the model checker may still try; none by
     /// default.
     pub fn arbitrary_budget(&self) -> ArbitraryBudget {
-        self.byzantine.0.as_ref().map_or_else(ArbitraryBudget::default, |members| members.budget)
+        self.byzantine.0.as_ref().map_or_default(|members| members.budget)
     }
 
     /// Replaces the [`World::arbitrary_budget`].

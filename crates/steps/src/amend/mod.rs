@@ -56,7 +56,7 @@ pub fn amend(source: Source, before: &ValidScenario, after: &ValidScenario) -> O
     let (removed, mut added) = (without(&old, &new), without(&new, &old));
     let is_only_edit = removed.is_empty() && added.is_empty();
 
-    let origins = lines.resolved().map(|resolved| resolved.origins).unwrap_or_default();
+    let origins = lines.resolved().map_or_default(|resolved| resolved.origins);
     let mut of_header = header::Inputs::default();
     let mut doomed = Vec::new();
     for (input, line) in origins.iter().filter(|(input, _)| removed.contains(input)) {

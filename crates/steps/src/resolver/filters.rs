@@ -350,8 +350,8 @@ impl<'a> Resolver<'a> {
             self.misspelling(filter.pattern).map_or(Ok(()), Err)?;
             let name = filter.name;
             let [from, to] = filter.ends.map(|end| Some(self.nodes().name(end?)));
-            let from = from.map(|it| localized!(" from {it}", "来自 {it} 的")).unwrap_or_default();
-            let to = to.map(|it| localized!(" to {it}", "发往 {it} 的")).unwrap_or_default();
+            let from = from.map_or_default(|it| localized!(" from {it}", "来自 {it} 的"));
+            let to = to.map_or_default(|it| localized!(" to {it}", "发往 {it} 的"));
             let lack = localized!(
                 "This step takes no {name}{}{}.",
                 "这一步没有遇到{}{} {name}。",

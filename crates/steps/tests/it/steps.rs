@@ -1,5 +1,7 @@
 //! What each step does to a run.
 
+use std::assert_matches;
+
 use splitbrain_base::lang::{Lang, LocalizedText};
 use splitbrain_catalog::PROTOCOLS;
 use splitbrain_presentation::verdict::settling::{EndState, settling};
@@ -112,7 +114,7 @@ fn roles_are_those_at_the_step() {
 fn a_twin_may_begin_without_a_side() {
     let scenario = resolved(&format!("{PAXOS}; twin A1")).scenario;
     let twin = &scenario.faults[0].fault;
-    assert!(matches!(twin, Fault::Twin { side, .. } if side.is_empty()), "{twin:?}");
+    assert_matches!(twin, Fault::Twin { side, .. } if side.is_empty(), "{twin:?}");
 }
 
 #[test]

@@ -247,8 +247,8 @@ impl RowLayout<'_> {
     }
 
     fn add_handles(&mut self, course: &[Point], message: u32, life: Life) {
-        for ends in course.windows(2) {
-            self.block.handles.push(Handle::Line { from: ends[0], to: ends[1], message, life });
+        for &[from, to] in course.array_windows() {
+            self.block.handles.push(Handle::Line { from, to, message, life });
         }
     }
 }

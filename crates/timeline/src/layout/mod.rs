@@ -196,7 +196,7 @@ impl Layout {
     }
 
     fn cursor_after(&self, count: usize) -> Cursor {
-        self.blocks[..count].last().map(|last| last.next.clone()).unwrap_or_default()
+        self.blocks[..count].last().map_or_default(|last| last.next.clone())
     }
 
     /// The number of rows that have begun.

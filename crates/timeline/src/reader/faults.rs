@@ -67,5 +67,5 @@ fn caption(event: &Event, outcomes: &[&FaultOutcome]) -> Chip {
 
 /// An event's line in the log.
 pub(super) fn summary(event: &Event) -> String {
-    event.player.event(event.index, event.lang).map(|it| it.text).unwrap_or_default()
+    event.player.event(event.index, event.lang).map_or_default(|it| it.text)
 }

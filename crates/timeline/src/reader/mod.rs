@@ -134,9 +134,7 @@ impl Reader {
             culprits: settings
                 .violations
                 .iter()
-                .flat_map(|it| {
-                    player.script().map_or_else(Vec::new, |script| script.variables_read(it))
-                })
+                .flat_map(|it| player.script().map_or_default(|script| script.variables_read(it)))
                 .collect(),
             settings,
         }

@@ -1,5 +1,7 @@
 //! What the rows say.
 
+use std::assert_matches;
+
 use splitbrain_layout::Point;
 use splitbrain_presentation::player::Hue;
 use splitbrain_sim::protocol::NodeId;
@@ -158,7 +160,7 @@ fn an_overwritten_entry_is_struck_out() {
     assert_eq!(texts("raft", Font::Chip), ["2: x=1", "2: x=1"]);
     assert!(texts("raft", Font::LostChip).is_empty());
     let lost = texts("raft.partition", Font::LostChip);
-    assert!(matches!(&lost[..], [entry] if entry.contains("3: x=2")), "{lost:?}");
+    assert_matches!(&lost[..], [entry] if entry.contains("3: x=2"), "{lost:?}");
 }
 
 #[test]

@@ -49,8 +49,7 @@ pub fn lanes_are_in_order(rows: &Rows, steps: &[TimelineStep]) -> Outcome {
         }
     }
     marks.sort();
-    for pair in marks.windows(2).filter(|pair| pair[0].0 == pair[1].0 && pair[0].3 > pair[1].3) {
-        let (earlier, later) = (pair[0], pair[1]);
+    for &[earlier, later] in marks.array_windows().filter(|[a, b]| a.0 == b.0 && a.3 > b.3) {
         let is_excused = earlier.3.0 == later.3.0 && later.2 == 0 && is_silent(later.1);
         ensure!(is_excused, "{later:?} stands above {earlier:?}");
     }

@@ -175,7 +175,7 @@ pub fn annotation(
     let text = |text: &str| text.replace('%', "%25").replace('\r', "%0D").replace('\n', "%0A");
     let value = |value: &str| text(value).replace(':', "%3A").replace(',', "%2C");
     let (file, title) = (value(file), value(title));
-    let column = column.map(|column| format!(",col={column}")).unwrap_or_default();
+    let column = column.map_or_default(|column| format!(",col={column}"));
     format!("::{level} file={file},line={line}{column},title={title}::{}", text(message))
 }
 
@@ -218,7 +218,7 @@ pub fn junit(suites: &[Suite]) -> String {
 
 /// Failures begin with their place, and programs look for that, so a warning does not.
 pub fn warning_line(file: &str, warning: &Caution) -> String {
-    let line = warning.line.map(|line| format!(":{line}")).unwrap_or_default();
+    let line = warning.line.map_or_default(|line| format!(":{line}"));
     format!("warning: {file}{line}: {}", warning.text.en)
 }
 

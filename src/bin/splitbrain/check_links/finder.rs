@@ -99,7 +99,7 @@ impl<'a> Finder<'a> {
         let lines = Vec::from_iter(lines.into_iter().skip_while(|it| it.1.trim().is_empty()));
         let (line, link) = lines.first().copied().unwrap_or((opening, ""));
         // A directive's options may have stood between its lines.
-        let gaps = lines.windows(2).map(|two| "\n".repeat(two[1].0 - two[0].0) + two[1].1);
+        let gaps = lines.array_windows().map(|[a, b]| "\n".repeat(b.0 - a.0) + b.1);
         let payload = format!("{link}{}\n", gaps.collect::<String>());
         match classify_block(&payload) {
             InputKind::Steps(payload) | InputKind::Mermaid(payload) => {

@@ -165,7 +165,7 @@ fn print_check(
         writeln!(out, "nothing found in {} random runs with running clocks", report.random_runs)?;
     }
     for warning in findings.warnings() {
-        let line = warning.line.map(|line| format!("line {line}: ")).unwrap_or_default();
+        let line = warning.line.map_or_default(|line| format!("line {line}: "));
         writeln!(out, "warning: {line}{}", warning.text.en)?;
     }
 

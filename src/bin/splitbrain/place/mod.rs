@@ -80,7 +80,7 @@ fn print_placed(
     out: &mut impl Write,
 ) -> Result<(), CliError> {
     out.write_all(&cell(key))?;
-    let point = placed.point.map(|point| point.to_string()).unwrap_or_default();
+    let point = placed.point.map_or_default(|point| point.to_string());
     write!(out, "\t{}\t{point}\t", placed.hash)?;
     out.write_all(&cell(node.name.as_bytes()))?;
     Ok(writeln!(out)?)

@@ -88,7 +88,7 @@ impl PlayerFigure<'_> {
         // A live figure has read one moment already, and any will do.
         let applied = self.sides[0].content.as_ref().map_or(0, |content| content.applied);
         let last = applied.checked_sub(1).and_then(|event| self.sides[0].player.outline(event));
-        let at = Moment { applied, time: last.map(|event| event.time).unwrap_or_default() };
+        let at = Moment { applied, time: last.map_or_default(|event| event.time) };
         let Some(mut plan) = self.plan(pane, at) else { return 1.5 * PICTURE_MIN.height };
         plan.groups = vec![plan.groups.concat()];
         Stage::height(&plan, pane.room.width(), ROW_STRETCH).max(PICTURE_MIN.height)

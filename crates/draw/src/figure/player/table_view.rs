@@ -31,7 +31,7 @@ fn algorithms(player: &dyn Player, at: Moment) -> Option<Table> {
     while comparing.work() {}
     let row = |row: ComparisonRow| {
         let measured = row.measured?;
-        let moved = ring.change.as_ref().map(|_| percent(measured.moved_ppm)).unwrap_or_default();
+        let moved = ring.change.as_ref().map_or_default(|_| percent(measured.moved_ppm));
         let peak = times(measured.peak_permille.into());
         let texts = [moved, peak, grouped(measured.table_entries), row.lookup.into()];
         let tone = if row.current { Tone::Pending } else { Tone::Plain };

@@ -110,7 +110,7 @@ impl<P: ProtocolView> Invariants<P> {
     }
 
     pub fn counts(&self) -> Counts {
-        self.search.as_ref().map_or_else(Counts::default, |(_, search)| search.counts())
+        self.search.as_ref().map_or_default(|(_, search)| search.counts())
     }
 
     pub fn growth(&self) -> Option<Growth> {

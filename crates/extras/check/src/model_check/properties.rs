@@ -31,8 +31,7 @@ pub fn open_results(
     let examples = protocol
         .script()
         .and_then(|script| script.examples())
-        .map(|(_, examples)| examples)
-        .unwrap_or_default();
+        .map_or_default(|(_, examples)| examples);
 
     let declared = known.iter().enumerate().map(|(index, text)| {
         let title = LocalizedText::new(text.title(Lang::En), text.title(Lang::Zh));

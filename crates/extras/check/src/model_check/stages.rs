@@ -194,7 +194,7 @@ impl<P: ProtocolView> Stages<P> {
     fn update_report(&mut self) {
         let script = self.setup.protocol.script();
         self.report.bounds.budget = self.scope.budget;
-        self.report.doubts = script.map(|script| script.doubts()).unwrap_or_default();
+        self.report.doubts = script.map_or_default(|script| script.doubts());
         self.report.implied = Implied::of(&self.setup);
     }
 

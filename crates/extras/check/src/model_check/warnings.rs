@@ -16,7 +16,7 @@ pub fn of_search(
     has_budget: bool,
     reach: &Reach,
 ) -> Vec<Warning> {
-    let mut warnings = protocol.script().map_or_else(Vec::new, |script| script.warnings());
+    let mut warnings = protocol.script().map_or_default(|script| script.warnings());
     // What has not run in a part of the states may run in the rest.
     if reach.unused_budget.is_none() {
         warnings.retain(|warning| warning.kind != WarningKind::NeverRan);

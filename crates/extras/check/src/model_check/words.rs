@@ -157,7 +157,7 @@ pub(crate) fn network(bounds: &Bounds) -> [LocalizedText; 3] {
         0 => localized!("no clock drift", "时钟无漂移"),
         permille => {
             let tenths = Some(permille % 10).filter(|tenths| *tenths > 0);
-            let tenths = tenths.map_or(String::new(), |tenths| format!(".{tenths}"));
+            let tenths = tenths.map_or_default(|tenths| format!(".{tenths}"));
             let percent = format!("{}{tenths}%", permille / 10);
             localized!("clock drift up to {percent}", "时钟漂移至多 {percent}")
         }

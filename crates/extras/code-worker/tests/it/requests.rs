@@ -1,5 +1,6 @@
 //! Requests and their replies, with wasmi in place of a browser's engine.
 
+use std::assert_matches;
 use std::cell::{Cell, RefCell};
 use std::rc::Rc;
 
@@ -53,7 +54,7 @@ impl Page {
     fn with_module() -> Page {
         let module = wat::parse_str(r#"(module (memory 1) (func (export "_start")))"#);
         let mut page = Page::new();
-        assert!(matches!(page.ask(Request::Load, &module.expect("valid")), Reply::Loaded { .. }));
+        assert_matches!(page.ask(Request::Load, &module.expect("valid")), Reply::Loaded { .. });
         page
     }
 
@@ -72,7 +73,7 @@ impl Page {
     #[track_caller]
     fn assert_refused(&mut self, request: Request, bytes: &[u8], cause: &str) {
         let reply = self.ask(request, bytes);
-        assert!(matches!(&reply, Reply::Failed(text) if text.contains(cause)), "{reply:?}");
+        assert_matches!(&reply, Reply::Failed(text) if text.contains(cause), "{reply:?}");
     }
 }
 
@@ -87,7 +88,7 @@ fn a_recording_replays_to_the_same_trace_without_the_module() {
     let Reply::Ran { job: mut ran, trace } = page.ask(Request::Run(job()), &[]) else { panic!() };
     assert_eq!(ran.to_plan(), job().to_plan());
     assert!(ran.plan.is_some() && ran.program.is_repeatable());
-    assert!(matches!(page.ask(Request::Record(job()), &[]), Reply::Recorded));
+    assert_matches!(page.ask(Request::Record(job()), &[]), Reply::Recorded);
 
     let replayed = Page::new().ask(Request::Replay, &page.file);
     let Reply::Ran { job: recorded, trace: again } = replayed else { panic!("{replayed:?}") };
@@ -117,5 +118,5 @@ fn a_refused_request_says_why_and_keeps_the_module() {
     page.assert_refused(Request::Try(Job { plan, ..job() }), &[], "kill:n9@0-1");
     let program = Invocation { module_hash: Some("0123".into()), ..Invocation::default() };
     page.assert_refused(Request::Try(Job { program, ..job() }), &[], "needs the module 0123");
-    assert!(matches!(page.ask(Request::Try(job()), &[]), Reply::Tried(_)));
+    assert_matches!(page.ask(Request::Try(job()), &[]), Reply::Tried(_));
 }

@@ -50,7 +50,7 @@ impl TestPlayer {
             messages: ids.iter().map(|id| self.message_view(*id, has_labels)).collect(),
             marks,
             bands: self.bands(events, marks_max),
-            density: until.windows(2).map(|pair| pair[1] - pair[0]).collect(),
+            density: until.array_windows().map(|[a, b]| b - a).collect(),
         }
     }
 

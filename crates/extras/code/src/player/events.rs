@@ -88,7 +88,7 @@ impl TestPlayer {
                 localized!("lost {}{}", "丢失 {}{}", route(id), cause)
             }
             TraceStep::Requested(_) => {
-                let request = self.sent_in(index).next().map(route).unwrap_or_default();
+                let request = self.sent_in(index).next().map_or_default(route);
                 localized!("send {}", "发送 {}", request)
             }
             TraceStep::FaultBegan(it) => localized!("fault: {}", "故障：{}", fault(it)),

@@ -156,7 +156,7 @@ pub fn reported_role(state: &str) -> Option<NodeRole> {
 fn role_called(value: Json) -> Option<NodeRole> {
     let name = value.string()?;
     // As etcd-io/raft names them.
-    let name = name.strip_prefix("State").unwrap_or(&name);
+    let name = name.trim_prefix("State");
     ROLES.into_iter().find(|role| role.name.en.eq_ignore_ascii_case(name))
 }
 

@@ -167,7 +167,7 @@ impl Player for TestPlayer {
         Picture {
             nodes: self.looks(at),
             flying: self.flying(at),
-            cuts: network.map(|(_, network)| network.cuts.clone()).unwrap_or_default(),
+            cuts: network.map_or_default(|(_, network)| network.cuts.clone()),
             partition: divided.map(|(event, it)| (self.time(event), it.isolated.clone())),
         }
     }

@@ -1,5 +1,6 @@
 //! What the player shows of runs with and without faults.
 
+use std::assert_matches;
 use std::collections::BTreeSet;
 
 use serde_json::{Value, json};
@@ -127,10 +128,7 @@ fn a_lost_write_is_shown_at_the_read_that_misses_it() {
     assert!(text(violation.culprits[0]).contains("broadcast message="));
     assert_eq!(player.first_moment(), player.moment_after(violation.event));
     assert_eq!(check(&player, player.first_moment()), Check::Violated);
-    assert!(matches!(
-        check(&player, player.moment_after(violation.event - 1)),
-        Check::NotChecked(_)
-    ));
+    assert_matches!(check(&player, player.moment_after(violation.event - 1)), Check::NotChecked(_));
     assert!(player.violations(Lang::Zh)[0].text.starts_with("写入丢失："));
 }
 
@@ -144,7 +142,7 @@ fn only_a_run_that_holds_is_shown_as_holding() {
     let exits = player("", |_, _| vec![Output::Exit("panicked".into())]);
     assert_eq!(end(&exits), ("Maelstrom's protocol", Check::Violated));
     let undecided = player("", |_, _| vec![Output::Limit("needs more memory".into())]);
-    assert!(matches!(end(&undecided).1, Check::NotChecked(_)));
+    assert_matches!(end(&undecided).1, Check::NotChecked(_));
     assert_eq!(undecided.properties(Moment::default(), Lang::En)[0].text, "n0 needs more memory.");
 }
 

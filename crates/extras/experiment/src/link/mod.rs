@@ -143,9 +143,9 @@ pub(crate) fn sealed(experiment: &Experiment, scenario_link: &str) -> String {
         ("runs", experiment.runs.to_string()),
         ("vary", values::print_vary(&experiment.vary)),
         ("measure", experiment.measure.key().to_string()),
-        ("load", experiment.load.map(values::print_load).unwrap_or_default()),
+        ("load", experiment.load.map_or_default(values::print_load)),
         ("chaos", values::print_aimed_chaos(&experiment.chaos, &experiment.at_leader)),
-        ("goal", experiment.goal.as_ref().map(Goal::print).unwrap_or_default()),
+        ("goal", experiment.goal.as_ref().map_or_default(Goal::print)),
     ];
     let own = values.into_iter().filter(|(_, value)| !value.is_empty());
     pairs.extend(own.map(|(key, value)| format!("{key}={value}")));

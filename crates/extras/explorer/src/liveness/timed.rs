@@ -182,7 +182,7 @@ impl<P: Protocol> Timed<P> {
             next.timers_left = 0;
         }
         let sources = world_clocks::sources((&state.world, &next.world), timing, action, &effects);
-        let mut met = action.sender().map_or(Vec::new(), |id| met_by(id, action, &effects));
+        let mut met = action.sender().map_or_default(|id| met_by(id, action, &effects));
         if let Action::Deliver(envelope) | Action::Drop(envelope) = action {
             met.push(Obligation::Message(fingerprint::of(envelope)));
         }

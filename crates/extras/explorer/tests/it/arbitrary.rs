@@ -1,5 +1,7 @@
 //! Searches whose budget has twins, lies and bit rot.
 
+use std::assert_matches;
+
 use splitbrain_explorer::budget::Budget;
 use splitbrain_explorer::exploration::{Exploration, TypedExploration};
 use splitbrain_explorer::liveness::LivenessSearch;
@@ -71,7 +73,7 @@ fn a_lie_is_found_and_replayed() {
     let words = ["n1 is asked 0", "lie 1 in place of 0 n1→n0", "deliver 1 n1→n0"];
     assert_eq!(model.describe_run(&steps), words);
     let run = replay::violation(&model, &steps, 0).expect("a run");
-    assert!(matches!(run.faults[..], [ref only] if matches!(only.fault, Fault::Lie { .. })));
+    assert_matches!(run.faults[..], [ref only] if matches!(only.fault, Fault::Lie { .. }));
 }
 
 #[test]

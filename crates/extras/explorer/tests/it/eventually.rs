@@ -71,8 +71,8 @@ impl Model for Graph {
     }
 
     fn actions(&self, at: &u32, out: &mut Vec<u32>) {
-        let edges = self.0.iter().flat_map(|path| path.windows(2));
-        out.extend(edges.filter(|edge| edge[0] == *at).map(|edge| edge[1]));
+        let edges = self.0.iter().flat_map(|path| path.array_windows());
+        out.extend(edges.filter(|[from, _]| from == at).map(|&[_, to]| to));
     }
 
     fn next(&self, _: &u32, to: &u32) -> Option<u32> {

@@ -1,5 +1,7 @@
 //! Logs and spans as everyday programs write them, without a thought of this reader.
 
+use std::assert_matches;
+
 use serde_json::{Value as Json, json};
 use splitbrain_import::trace::read::{Problem, Rule, Source, TRACE_BYTES_MAX, Trace};
 
@@ -24,7 +26,7 @@ fn logs_that_begin_like_json_have_an_event_per_line() {
         assert_eq!(read(&source).events.len(), 2, "{line}");
         assert_eq!(read(&Source { rule: Some(Rule::lines()), ..source }).events.len(), 2);
     }
-    assert!(matches!(text("[\n{\"a\":").read().expect_err("cut off").problem, Problem::Json(_)));
+    assert_matches!(text("[\n{\"a\":").read().expect_err("cut off").problem, Problem::Json(_));
 }
 
 #[test]
@@ -196,6 +198,6 @@ mod thorough {
         let mut long = log.as_bytes().to_vec();
         long.resize(TRACE_BYTES_MAX + 1, 0);
         let error = Source::of("a.log", &long).expect("a log").read().expect_err("too long");
-        assert!(matches!(error.problem, Problem::TooLong { .. }));
+        assert_matches!(error.problem, Problem::TooLong { .. });
     }
 }

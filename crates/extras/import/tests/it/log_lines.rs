@@ -16,7 +16,7 @@ fn events(log: &str) -> Vec<String> {
     let Reading { trace, report, .. } = reading(log);
     let events = trace.events.iter().map(|event| {
         let ns = report.times_ns.get(event.number as usize);
-        let time = ns.map(|ns| format!("@{}", ns / 1_000_000_000)).unwrap_or_default();
+        let time = ns.map_or_default(|ns| format!("@{}", ns / 1_000_000_000));
         format!("{}{time} {}", trace.hosts[usize::from(event.host)], event.text)
     });
     events.collect()

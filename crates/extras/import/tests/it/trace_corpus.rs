@@ -20,7 +20,7 @@ fn json_lines_with_vector_clocks_have_their_messages() {
     let field = |event: u32, name: &str| {
         let fields = &trace.events[event as usize].fields;
         let found = fields.iter().find(|(path, _)| path == &format!("pkt.{name}"));
-        found.map(|(_, value)| value.clone()).unwrap_or_default()
+        found.map_or_default(|(_, value)| value.clone())
     };
     // Every packet comes from its sender, with what was sent.
     let mut packets = 0;

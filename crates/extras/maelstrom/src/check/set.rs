@@ -59,7 +59,7 @@ fn known<'a>(operations: &'a [Operation], reads: &[Read<'a>]) -> BTreeMap<i64, &
 
 pub fn check(operations: &[Operation], remarks: &mut Vec<String>) -> Check {
     let (additions, reads) = (additions(operations), reads(operations));
-    let repeats = |read: &&Read| read.elements.windows(2).any(|pair| pair[0] == pair[1]);
+    let repeats = |read: &&Read| read.elements.array_windows().any(|[a, b]| a == b);
     if let Some(read) = reads.iter().find(repeats) {
         remarks.push(format!("n{} returned a value twice in one read.", read.operation.server));
     }

@@ -1,5 +1,6 @@
 //! A trace tells the same story as the log and the report, within its limits.
 
+use std::assert_matches;
 use std::rc::Rc;
 
 use serde_json::{Value, json};
@@ -102,7 +103,7 @@ mod thorough {
         let options = Options { node_count: 1, max_events: Some(1_000_000), ..options };
         let plan = Plan::parse(&options, 1, "end=500").unwrap();
         let trace = trace(&plan, launcher);
-        assert!(matches!(trace.report.verdict, Verdict::Violated(_)), "{}", trace.report);
+        assert_matches!(trace.report.verdict, Verdict::Violated(_), "{}", trace.report);
         assert_eq!((trace.is_partial, trace.events.len()), (true, TRACE_EVENTS_MAX));
         assert_eq!(trace.violation_event, Some(TRACE_EVENTS_MAX as u32 - 1));
         assert_eq!(trace.evidence.last(), Some(&None));

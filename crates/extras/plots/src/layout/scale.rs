@@ -88,7 +88,7 @@ pub(super) fn spaced(numbers: &[u64]) -> Vec<f64> {
     };
     // A zero on a logarithmic scale, or a single value, gives NaN.
     let least_gap = |all: &Vec<f64>| {
-        let gaps = all.windows(2).map(|pair| pair[1] - pair[0]);
+        let gaps = all.array_windows().map(|[a, b]| b - a);
         if all.iter().all(|share| share.is_finite()) { gaps.fold(1.0, f64::min) } else { 0.0 }
     };
     let (linear, log) = (positions(|number| number), positions(libm::log));

@@ -1,5 +1,6 @@
 //! Programs from the Rust and Go compilers, with their real runtimes.
 
+use std::assert_matches;
 use std::collections::BTreeSet;
 
 use splitbrain_wasi::{End, Launch, Limit, Output, Trap, limits};
@@ -111,7 +112,7 @@ mod thorough {
         let mut node = GO.start(Launch::default());
         let random = node.stderr();
         node.send("one");
-        assert!(matches!(node.send("two").last.outputs[..], [Output::Sync(_), Output::Stdout(_)]));
+        assert_matches!(node.send("two").last.outputs[..], [Output::Sync(_), Output::Stdout(_)]);
         let disk = node.disk().expect("a sync");
         let restarted = GO.start(Launch { disk, seed: 1, ..Launch::default() });
         assert!(restarted.stdout().starts_with("found \"onetwo\"\n"));

@@ -200,7 +200,7 @@ impl<'a> Pass<'a> {
         while self.first + self.layers.len() <= position {
             let next = self.first + self.layers.len();
             let last = self.layers.back();
-            let mut pending = last.map_or_else(Vec::new, |last| last.pending[1..].to_vec());
+            let mut pending = last.map_or_default(|last| last.pending[1..].to_vec());
             let mut arrived = last.map_or(0, |last| last.arrived);
             let has_arrived =
                 |at: &&u32| completed[**at as usize].invoked < completed[next].response;

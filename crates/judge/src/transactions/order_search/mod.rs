@@ -155,7 +155,7 @@ impl Search<'_> {
     fn retract(&mut self, guess: u64) -> Option<Pair> {
         let Choice { pair, consequences, .. } = self.remove(guess)?;
         for number in consequences {
-            let because = self.remove(number).map(|choice| choice.because).unwrap_or_default();
+            let because = self.remove(number).map_or_default(|choice| choice.because);
             for other in because {
                 let Some(other) = self.choices.get_mut(&other) else { continue };
                 self.order.steps += other.consequences.len() / 8 + 1;

@@ -1,6 +1,7 @@
 //! The check of all levels within a budget: repeated and initial values, the first illegal
 //! response, and long histories with timeouts.
 
+use std::assert_matches;
 use std::collections::BTreeMap;
 
 use splitbrain_judge::bounded::Decision;
@@ -141,7 +142,7 @@ fn a_read_of_a_later_write_violates_only_real_time() {
     let run = transactions(in_turn([(0, vec![read(Some(1))]), (1, vec![write(1)])]));
     let timed = levels(&run);
     let violated = timed[&Level::StrictSerializable].violated().expect("a violation");
-    assert!(matches!((violated.operation, &violated.reason), (0, Violation::Cycle(_))));
+    assert_matches!((violated.operation, &violated.reason), (0, Violation::Cycle(_)));
     assert_eq!(timed[&Level::StrongSessionSerializable], Decision::Holds);
 
     let options = Options { has_real_time: false, ..Options::default() };

@@ -54,7 +54,7 @@ pub fn summary(row: &SideRow, judged: &JudgedLanes, cluster: &ClusterInfo, at: M
         return describer.non_monotonic_read(read);
     }
     let strongest = SHOWN.into_iter().find(|level| status(judged, *level, at) == Status::Holds);
-    let headline = strongest.map(|level| level_text(level).0).unwrap_or_default();
+    let headline = strongest.map_or_default(|level| level_text(level).0);
     let broken = SHOWN.into_iter().find_map(|level| culprit(judged, level, at));
     Summary {
         headline: LocalizedText::new(headline.en, headline.zh),

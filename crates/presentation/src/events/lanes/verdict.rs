@@ -139,7 +139,7 @@ impl JudgedLanes {
         match promise {
             Promise::Consistency(level) => {
                 let broken = self.verdicts.broken_by(level);
-                broken.map_or_else(Vec::new, |(at, reason)| {
+                broken.map_or_default(|(at, reason)| {
                     let text = |index: usize| text(&operations[index]);
                     match level {
                         Level::Linearizable => explain_not_linearizable(at, reason, &text),
@@ -158,7 +158,7 @@ pub fn promise_text(promise: Promise) -> (StaticText, StaticText) {
         Promise::Consistency(level) => level_text(level),
         Promise::Isolation(level) => {
             let shown = isolation::SHOWN.into_iter().find(|(known, ..)| *known == level);
-            shown.map(|(_, name, meaning)| (name, meaning)).unwrap_or_default()
+            shown.map_or_default(|(_, name, meaning)| (name, meaning))
         }
     }
 }

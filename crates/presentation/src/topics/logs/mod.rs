@@ -164,7 +164,7 @@ impl Logs {
     /// For each group, how many of its servers have the prevailing entry at `index` on disk.
     pub fn copies(&self, index: u32) -> Vec<Share> {
         let entry = self.entry(index);
-        let holders = entry.map_or(Vec::new(), |entry| self.holders(index, entry));
+        let holders = entry.map_or_default(|entry| self.holders(index, entry));
         let share = |group: &Vec<NodeId>| Share {
             copies: group.iter().filter(|node| holders.contains(node)).count() as u16,
             servers: group.len() as u16,

@@ -237,7 +237,7 @@ impl Observer {
 
         if changed == all {
             let down = |node| Some(world.node(node)).filter(|at| at.state.is_none());
-            let kinds = |node| down(node).map_or_else(Vec::new, |at| at.synced.latest_kinds());
+            let kinds = |node| down(node).map_or_default(|at| at.synced.latest_kinds());
             summary.latest_kinds = roles.coordinator_ids().map(kinds).collect();
         }
         self.summary.0 = Some(summary);

@@ -214,7 +214,7 @@ pub fn parse(word: RequestText) -> Result<Vec<Operation>, String> {
     }
     let mut accounts: Vec<Account> = operations.iter().map(|one| one.account).collect();
     accounts.sort();
-    if accounts.windows(2).any(|pair| pair[0] == pair[1]) {
+    if accounts.array_windows().any(|[a, b]| a == b) {
         return Err(wrong("names an account twice"));
     }
     Ok(operations)

@@ -190,7 +190,7 @@ fn of_largest_side(
         changed_us: change.map_or(0, |change| change.clock_us),
         is_total: first.is_some(),
         keys: KeySet::of(ring, world),
-        changed_keys: change.map(|change| change.keys.clone()).unwrap_or_default(),
+        changed_keys: change.map_or_default(|change| change.keys.clone()),
     }
 }
 

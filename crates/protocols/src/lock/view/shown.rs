@@ -110,7 +110,7 @@ fn of_places(places: &[Place]) -> Shown {
         Cell::of(&client).with_detail(LocalizedText::same(place.token)).tinted(tint(place.token))
     };
     let mut shown = Shown::default();
-    shown.put(HOLDER, places.first().map(cell).unwrap_or_default());
+    shown.put(HOLDER, places.first().map_or_default(cell));
     for (key, place) in (1..).zip(places) {
         let tone = if key == 1 { Tone::Held } else { Tone::Pending };
         shown.list(QUEUE, key, LocalizedText::default(), cell(place).toned(tone));

@@ -247,7 +247,7 @@ fn row<'a>(world: &'a dyn WorldView<MultiPaxos>, id: NodeId, chosen: &'a Log<Val
         _ => (0, Log::default()),
     };
     let votes = server.map_or(&disk, |server| &server.votes).clone();
-    let learned = server.map_or_else(Log::default, |server| server.chosen.clone());
+    let learned = server.map_or_default(|server| server.chosen.clone());
     let known = learned.common(chosen);
     let voted = votes.after(known).into_iter().zip(chosen.after(known));
     let voted = voted.take_while(|(slot, value)| slot.0.is_some_and(|vote| vote.value == *value));

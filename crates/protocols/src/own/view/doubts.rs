@@ -116,7 +116,7 @@ impl ScriptView for OwnProtocol {
                 name: ANSWERED.to_string(),
                 is_lasting: false,
                 is_true: world.has_asked().then_some(unanswered.is_none()),
-                evidence: unanswered.map(|(_, text)| text).unwrap_or_default(),
+                evidence: unanswered.map_or_default(|(_, text)| text),
             }
         });
         states.chain(answered).collect()

@@ -170,7 +170,7 @@ impl Model<'_> {
             });
         };
         let role = role.map(|role| &self.script.roles[usize::from(role)].name);
-        let role = role.map_or(String::new(), |name| format!("{name} "));
+        let role = role.map_or_default(|name| format!("{name} "));
         let [are, lose] =
             if most == 1 { ["node is", "node loses"] } else { ["nodes are", "nodes lose"] };
         let who = localized!("at most {most} {role}", "至多有 {most} 个 {role}节点");

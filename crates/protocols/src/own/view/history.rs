@@ -22,7 +22,7 @@ impl ClientView for OwnProtocol {
     }
 
     fn sessions<'a>(&self, state: &'a State, is_writing: bool) -> Vec<&'a Session> {
-        state.client.as_ref().map(|client| client.sessions(is_writing)).unwrap_or_default()
+        state.client.as_ref().map_or_default(|client| client.sessions(is_writing))
     }
 
     fn operation(&self, request: &Value) -> Operation {

@@ -106,9 +106,9 @@ pub fn values(program: &NamedProgram, world: World, node: NodeId) -> Vec<(String
 /// those in a property come first, then those in other formulas.
 fn chosen(script: &Program) -> Vec<Vec<usize>> {
     let tokens = tokens(&script.text);
-    let members = tokens.windows(2).filter(|pair| pair[0].range.of(&script.text) == ".");
+    let members = tokens.array_windows().filter(|[before, _]| before.range.of(&script.text) == ".");
     let (in_properties, elsewhere): (Vec<_>, Vec<_>) =
-        members.map(|pair| pair[1].range).partition(|member| {
+        members.map(|[_, member]| member.range).partition(|member| {
             let mut conditions = script.properties.iter().map(|it| it.condition.value.range);
             conditions.any(|range| (range.start..range.end).contains(&member.start))
         });

@@ -260,7 +260,7 @@ impl Paxos {
         let mut pairs: Vec<(NodeId, NodeId)> =
             proposers.iter().flat_map(|p| to(*p, acceptors.clone())).collect();
         pairs.extend(acceptors.iter().flat_map(|a| to(*a, learners.clone())));
-        pairs.extend(proposers.windows(2).map(|pair| (pair[0], pair[1])));
+        pairs.extend(proposers.array_windows().map(|&[a, b]| (a, b)));
         pairs
     }
 }

@@ -56,7 +56,7 @@ pub fn node(paxos: &Paxos, me: NodeId, state: Option<&State>, disk: &Record) -> 
 
 fn of_acceptor(promised: Option<Ballot>, accepted: Option<Proposal>) -> Shown {
     let mut shown = Shown::default();
-    shown.put(PROMISED, promised.map_or_else(Cell::default, |ballot| Cell::of(&ballot)));
+    shown.put(PROMISED, promised.map_or_default(|ballot| Cell::of(&ballot)));
     let accepted = accepted.map(|it| cell(it.value).with_detail(LocalizedText::same(it.ballot)));
     shown.tint = accepted.as_ref().map(|cell| cell.tint.clone());
     shown.put(ACCEPTED, accepted.unwrap_or_default());

@@ -9,7 +9,7 @@ pub use crate::facts::raft::{PROPERTIES, STATE_LABELS};
 
 /// For instance `2 (x=1)`.
 fn last_of(entries: &Entries) -> String {
-    let command = entries.last().map(ToString::to_string).unwrap_or_default();
+    let command = entries.last().map_or_default(ToString::to_string);
     format!("{} ({command})", entries.end().index)
 }
 

@@ -17,7 +17,7 @@ const LATEST: usize = 8;
 
 /// A client with its present or its last operation.
 pub fn client(session: &Session) -> Shown {
-    doing(session).map_or_else(Shown::default, Shown::with_status)
+    doing(session).map_or_default(Shown::with_status)
 }
 
 /// A key with its value, as cells and messages write it.

@@ -76,7 +76,7 @@ pub fn play(model: &FaultModel, seed: u64) -> (Scenario, Verdict) {
         // message knows nothing of.
         let mut times = Vec::from_iter(verdict::replies(event).then_some(event.time + 1));
         let mut sent: Vec<_> = sent.collect();
-        let lies = adversary.as_mut().map_or(Vec::new(), |it| it.react(event.time, &sent));
+        let lies = adversary.as_mut().map_or_default(|it| it.react(event.time, &sent));
         // The nemesis knows nothing of twins.
         sent.retain(|(message, _)| message.from.0 < nodes);
         for timed in lies.into_iter().chain(nemesis.react(event.time, &sent)) {

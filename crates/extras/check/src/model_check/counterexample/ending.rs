@@ -51,8 +51,7 @@ impl Goals {
     pub fn watch<P: ProtocolView>(&mut self, run: &Run<P>) {
         let script = run.setup().protocol.script();
         let states = script
-            .map(|script| script.goal_states(run.observer(), run.latest().world()))
-            .unwrap_or_default();
+            .map_or_default(|script| script.goal_states(run.observer(), run.latest().world()));
         self.goals.resize_with(states.len(), Watched::default);
         for (goal, state) in self.goals.iter_mut().zip(states) {
             let is_true = state.is_true == Some(true);

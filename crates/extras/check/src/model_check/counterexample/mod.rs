@@ -59,7 +59,7 @@ pub struct Loop {
 impl CounterexampleStep {
     /// The step's time, such as `12 ms`; empty for a remark.
     pub fn time(&self) -> String {
-        self.at_us.map(|us| format!("{} ms", Time(us))).unwrap_or_default()
+        self.at_us.map_or_default(|us| format!("{} ms", Time(us)))
     }
 }
 

@@ -144,7 +144,7 @@ impl Steps {
 
         variables.extend(named(
             "",
-            setup.protocol.hooks().map_or_else(Vec::new, |hooks| hooks.remembered(run.observer())),
+            setup.protocol.hooks().map_or_default(|hooks| hooks.remembered(run.observer())),
             "",
         ));
 
@@ -184,7 +184,7 @@ fn cut(mut value: String) -> String {
 
 /// Describes what triggers an event, such as a delivery or a timer, and names its node.
 fn cause<P: ProtocolView>(run: &Run<P>, event: &Event<P>, lang: Lang) -> String {
-    let node = event.kind.node().map(|node| run.setup().name(node)).unwrap_or_default();
+    let node = event.kind.node().map_or_default(|node| run.setup().name(node));
     match &event.kind {
         EventKind::Started { .. } => text!(lang, "{node} starts", "{node} 启动"),
         EventKind::Asked { request, .. } => {

@@ -111,9 +111,7 @@ pub fn draw(
         }
         let client = lane.mine.first().or(lane.others.first());
         picture.lanes.push(LaneRow {
-            name: client
-                .map(|at| judged.history.operations[*at].process.clone())
-                .unwrap_or_default(),
+            name: client.map_or_default(|at| judged.history.operations[*at].process.clone()),
             middle,
             is_large,
             elsewhere: merged(judged, &lane.others, axis, middle, SMALL_HALF + 1.0),
@@ -136,7 +134,7 @@ pub fn draw(
     }
 
     clear_labels(&mut picture.bars);
-    picture.proof = proof.map(|proof| arrows(proof, &picture.bars)).unwrap_or_default();
+    picture.proof = proof.map_or_default(|proof| arrows(proof, &picture.bars));
     picture.height = top + 8.0;
     picture
 }

@@ -122,7 +122,7 @@ fn stamp_in(header: &str) -> Option<Option<Stamp>> {
 }
 
 fn offset(line: &str, word: &str) -> usize {
-    word.as_ptr() as usize - line.as_ptr() as usize
+    line.substr_range(word).map_or(0, |range| range.start)
 }
 
 /// Finds the process, the type and the function of a line's event. A line that has nearly that form

@@ -86,8 +86,7 @@ fn sort_by_index(
     if !is_increasing {
         let mut sorted: Vec<(i64, Location)> = indices().collect();
         sorted.sort_by_key(|(index, _)| *index);
-        if let Some([_, (index, location)]) = sorted.windows(2).find(|pair| pair[0].0 == pair[1].0)
-        {
+        if let Some([_, (index, location)]) = sorted.array_windows().find(|[a, b]| a.0 == b.0) {
             let problem = localized!(
                 "index {index} occurs twice, and there are no times to order the events; {} if the lines are in real-time order",
                 "index {index} 出现了两次，又没有时间可供排序；如果各行已按真实时间排列，请{}",

@@ -195,7 +195,7 @@ impl ImportedHistory {
             );
         }
         let open = undecided.first().and_then(|key| self.open_key(key));
-        let why = open.map(|open| self.why(open)).unwrap_or_default();
+        let why = open.map_or_default(|open| self.why(open));
         let count = undecided.len();
         let keys = self.keys.len();
         match undecided.first().and_then(|key| key.name.as_ref()) {

@@ -231,7 +231,7 @@ pub(super) fn required(
 /// weaker levels don't apply, as with compare-and-set, or the history does not fit the model.
 pub fn registers(history: &History, choices: &Choices) -> Vec<LevelStatus> {
     let choices = Choices { model: Some(Model::Register), ..choices.clone() };
-    ImportedHistory::new(history.clone(), &choices).map(|judged| judged.levels).unwrap_or_default()
+    ImportedHistory::new(history.clone(), &choices).map_or_default(|judged| judged.levels)
 }
 
 /// Why levels other than the strongest are undecided: a sentence for each reason.

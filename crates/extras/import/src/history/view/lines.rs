@@ -61,9 +61,9 @@ pub fn lines_of_file(text: &str, judged: &ImportedHistory, operations: &[usize])
     for (number, line) in text.lines().take(last).enumerate() {
         if wanted.contains(&(number + 1)) {
             let line = line.trim().trim_end_matches(',');
-            let line = line.strip_prefix(['[', '(']).unwrap_or(line);
+            let line = line.trim_prefix(['[', '(']);
             let is_whole = line.matches(']').count() <= line.matches('[').count();
-            let line = if is_whole { line } else { line.strip_suffix(']').unwrap_or(line) };
+            let line = if is_whole { line } else { line.trim_suffix(']') };
             lines.push_str(line);
             lines.push('\n');
         }

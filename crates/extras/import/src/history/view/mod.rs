@@ -60,7 +60,7 @@ pub struct Choices {
 
 impl Choices {
     fn initial_of<'a>(&'a self, history: &'a History, key: Option<&Form>) -> &'a Form {
-        let key = key.map(ToString::to_string).unwrap_or_default();
+        let key = key.map_or_default(ToString::to_string);
         // JSON quotes the keys of a map, and the empty key stands for all.
         let names = [format!("\"{key}\""), String::new()];
         let mut names = [&key].into_iter().chain(&names);

@@ -138,5 +138,5 @@ fn has_lines(history: &History) -> bool {
     let places = asked.chain(history.operations.iter().filter_map(answer));
     let mut places: Vec<(u32, u32)> = places.map(|place| (place.event, place.line)).collect();
     places.sort_by_key(|(event, _)| *event);
-    places.windows(2).all(|pair| pair[0].1 < pair[1].1)
+    places.array_windows().all(|[a, b]| a.1 < b.1)
 }

@@ -132,7 +132,7 @@ impl ProofWriter<'_> {
             },
             is_read: is_read(&operation.function),
             asked: when(operation.asked),
-            answered: answer(operation).map(when).unwrap_or_default(),
+            answered: answer(operation).map_or_default(when),
         }
     }
 

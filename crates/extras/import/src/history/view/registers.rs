@@ -31,7 +31,7 @@ pub(super) fn levels(
     let mut values = Values::default();
     let mut operations = Vec::with_capacity(history.operations.len());
     for operation in &history.operations {
-        let name = operation.key.as_ref().map(ToString::to_string).unwrap_or_default();
+        let name = operation.key.as_ref().map_or_default(ToString::to_string);
         let next = keys.len() as u32;
         let key = *keys.entry(name).or_insert_with(|| {
             let held = setup.choices.initial_of(history, operation.key.as_ref());

@@ -77,7 +77,7 @@ impl LeftOut {
 
     fn describe_lines(&self, files: &[FileStart]) -> Option<LocalizedText> {
         let (file, line) = place(files, self.first_line);
-        let file = file.map(|file| format!("{}, ", shorten(file))).unwrap_or_default();
+        let file = file.map_or_default(|file| format!("{}, ", shorten(file)));
         Some(match self.lines {
             0 => return None,
             1 => localized!(

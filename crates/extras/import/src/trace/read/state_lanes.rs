@@ -117,8 +117,8 @@ impl<'a> Keyed<'a> {
 
     /// The number of members that each step changes.
     fn changes(&self) -> impl Iterator<Item = usize> {
-        self.states.windows(2).map(|step| {
-            let members = self.members(&step[0]).zip(self.members(&step[1]));
+        self.states.array_windows().map(|[before, after]| {
+            let members = self.members(before).zip(self.members(after));
             members.filter(|(before, after)| before != after).count()
         })
     }

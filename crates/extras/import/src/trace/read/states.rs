@@ -249,7 +249,7 @@ fn without_shared_path(vars: &[String]) -> Vec<String> {
             shared.truncate(outer.map_or(0, |end| end + 2));
         }
     }
-    vars.iter().map(|name| name.strip_prefix(&shared).unwrap_or(name).to_string()).collect()
+    vars.iter().map(|name| name.trim_prefix(&shared).to_string()).collect()
 }
 
 /// Places the events by the time of their states if there is one, otherwise step by step.

@@ -274,8 +274,7 @@ impl Lines {
 
 /// Returns the byte offset of `part` in `whole`, by address; `None` if it is not a slice of it.
 pub fn position(whole: &str, part: &str) -> Option<usize> {
-    let at = (part.as_ptr() as usize).checked_sub(whole.as_ptr() as usize)?;
-    (at <= whole.len()).then_some(at)
+    whole.substr_range(part).map(|range| range.start)
 }
 
 #[cfg(test)]

@@ -15,7 +15,7 @@ impl ImportedTracePlayer {
         let mut details = Vec::new();
         if event.line > 0 {
             let (file, line) = self.trace.place(event.line);
-            let file = file.map(|name| format!("{name} ")).unwrap_or_default();
+            let file = file.map_or_default(|name| format!("{name} "));
             details.push(text!(lang, "{file}line {line}", "{file}第 {line} 行"));
         }
         for (name, value) in &event.fields {

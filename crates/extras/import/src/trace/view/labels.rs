@@ -69,7 +69,7 @@ fn without_header(text: &str, host: &str) -> String {
         let (word, after) = rest.split_once([' ', '\t']).unwrap_or((rest, ""));
         let is_framed = word.starts_with(['[', '(', '<']) || word.ends_with([':', ']']);
         let is_marked = is_framed || !word.contains(char::is_lowercase);
-        let is_own_level = is_level(word.strip_prefix("level=").unwrap_or(word))
+        let is_own_level = is_level(word.trim_prefix("level="))
             && (is_marked || word.contains('=') || after_host(after.trim_start(), host).is_some());
         if (kept.is_empty() || is_framed)
             && let Some(after) = after_host(rest, host)
@@ -100,7 +100,7 @@ fn after_host<'a>(text: &'a str, host: &str) -> Option<&'a str> {
 /// about a message.
 pub fn constant_fields(trace: &Trace) -> Vec<(String, String)> {
     let is_local = |event: &&Event| event.sent.is_empty() && event.received.is_empty();
-    let mut fields = trace.events.iter().find(is_local).map_or(Vec::new(), |it| it.fields.clone());
+    let mut fields = trace.events.iter().find(is_local).map_or_default(|it| it.fields.clone());
     fields.retain(|field| {
         is_type(&field.0) && trace.events.iter().all(|it| it.fields.contains(field))
     });

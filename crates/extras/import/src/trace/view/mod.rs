@@ -265,7 +265,7 @@ impl Player for ImportedTracePlayer {
         NodeView {
             status: Status::Up,
             status_text: LocalizedText { en: String::new(), zh: String::new() },
-            memory: latest.map(|event| self.facts(event)).unwrap_or_default(),
+            memory: latest.map_or_default(|event| self.facts(event)),
             locks: Vec::new(),
             disk: Vec::new(),
             unsynced: Vec::new(),

@@ -43,6 +43,9 @@ impl Brackets {
     fn new(opening: char, mut starts: Vec<usize>, end: usize) -> Brackets {
         starts.push(end);
         starts.dedup();
-        Brackets { opening, items: starts.windows(2).map(|two| two[0]..two[1]).collect() }
+        Brackets {
+            opening,
+            items: starts.array_windows().map(|&[start, end]| start..end).collect(),
+        }
     }
 }

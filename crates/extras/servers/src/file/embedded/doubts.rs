@@ -72,7 +72,7 @@ fn of_nesting(words: &[Word], run: &[usize]) -> Option<Doubt> {
         let is_bracketed = word.gap.split_once(']').is_some_and(|(_, rest)| rest.contains('['));
         is_bracketed && !word.gap.contains('+') || word.gap.matches("- ").count() > 1
     };
-    let neighbours = run.windows(2).filter(|two| two[1] == two[0] + 1).map(|two| &words[two[1]]);
+    let neighbours = run.array_windows().filter(|&&[a, b]| b == a + 1).map(|&[_, b]| &words[b]);
     let (firsts, others): (Vec<_>, Vec<_>) = neighbours.partition(begins_group);
     if others.is_empty() {
         return None;

@@ -226,7 +226,7 @@ pub(crate) fn coordinator(log: &Log) -> Shown {
             decided.push((id, cell));
         }
     }
-    shown.put(DECISION, decided.first().map(|(_, cell)| cell.clone()).unwrap_or_default());
+    shown.put(DECISION, decided.first().map_or_default(|(_, cell)| cell.clone()));
     for (id, cell) in decided.into_iter().rev() {
         list(&mut shown, id, cell.into());
     }

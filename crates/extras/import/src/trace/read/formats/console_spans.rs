@@ -130,7 +130,7 @@ fn date(json: &TextJson, name: &str) -> Option<u64> {
 }
 
 fn attributes(json: &TextJson) -> Fields {
-    json.get("attributes").map(TextJson::flat).unwrap_or_default()
+    json.get("attributes").map_or_default(TextJson::flat)
 }
 
 /// Returns the attributes of a span's resource. Older versions print them without an `attributes`
@@ -138,5 +138,5 @@ fn attributes(json: &TextJson) -> Fields {
 fn resource(json: &TextJson) -> Rc<Fields> {
     let attributes =
         json.get("resource").map(|resource| resource.get("attributes").unwrap_or(resource));
-    Rc::new(attributes.map(TextJson::flat).unwrap_or_default())
+    Rc::new(attributes.map_or_default(TextJson::flat))
 }

@@ -127,7 +127,7 @@ pub fn value(json: &TextJson, path: &dyn Fn() -> String, depth: usize) -> Result
     Ok(match fields.as_slice() {
         [(key, number)] if key == "#bigint" => {
             let text = number.plain().unwrap_or_default();
-            let digits = text.strip_prefix('-').unwrap_or(&text);
+            let digits = text.trim_prefix('-');
             if digits.is_empty() || !digits.bytes().all(|byte| byte.is_ascii_digit()) {
                 return Err(Problem::Number { path: path(), text: text.into_owned() });
             }

@@ -81,7 +81,7 @@ fn event(log: &TextJson) -> SpanEvent {
 
 /// The tags of a span or a process. Elasticsearch may have some in `tag`, with `@` for dots.
 fn tags(json: &TextJson) -> Fields {
-    let fields = json.get("tag").map(TextJson::flat).unwrap_or_default().into_iter();
+    let fields = json.get("tag").map_or_default(TextJson::flat).into_iter();
     let fields = fields.map(|(key, value)| (key.replace('@', "."), value));
     pairs(json, "tags").into_iter().chain(fields).collect()
 }

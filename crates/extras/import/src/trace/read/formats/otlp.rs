@@ -23,7 +23,7 @@ pub fn recognizes(text: &str) -> bool {
 pub fn spans(json: &TextJson, line_of: &LineOf) -> Option<Vec<Span>> {
     let mut spans = Vec::new();
     for of_resource in json.first_of(&RESOURCES)?.list() {
-        let resource = Rc::new(of_resource.get("resource").map(attributes).unwrap_or_default());
+        let resource = Rc::new(of_resource.get("resource").map_or_default(attributes));
         let scopes = of_resource.first_of(&SCOPES).map_or(&[][..], TextJson::list);
         let found = scopes.iter().flat_map(|scope| scope.list_at("spans"));
         spans.extend(found.map(|json| Span { resource: resource.clone(), ..span(json, line_of) }));

@@ -140,7 +140,7 @@ fn take_counters(events: &mut [LogEvent]) -> Option<&'static str> {
     };
     let found: Vec<_> = events.iter().map(counter).collect();
     let sizes: Vec<i128> = found.iter().flatten().map(|(size, _)| *size).collect();
-    let falls = sizes.windows(2).filter(|two| two[1] < two[0]).count();
+    let falls = sizes.array_windows().filter(|[a, b]| b < a).count();
     // Half of a stack trace's lines are indented, at least, and three more frame it.
     let indented = events.iter().filter(|event| event.text.starts_with([' ', '\t'])).count();
     let others = events.len().saturating_sub(2 * indented + 3 * indented.min(1));
@@ -216,7 +216,7 @@ fn leading_node(line: &str, has_topics: bool) -> Option<String> {
         }
         rest = after;
     }
-    let name = rest.strip_prefix('[').unwrap_or(rest);
+    let name = rest.trim_prefix('[');
     let (word, number, length) = prose::word_and_number(name)?;
     let is_framed = word.is_empty() && number.len() <= 2 && name[length..].starts_with(']');
     let is_named = NODE_LETTERS.contains(&word) || NODE_WORDS.contains(&&*word.to_lowercase());

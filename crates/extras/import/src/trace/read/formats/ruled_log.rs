@@ -218,10 +218,9 @@ fn leave_out(log: &mut Log, text: &str, (from, to): (usize, usize)) {
 fn event(text: &str, rule: &Compiled, found: &Found, line: usize) -> Result<LogEvent, TraceError> {
     let group = |name: &str| rule.pattern.group(found, name, text).unwrap_or_default();
     let line_of = |name: &str| {
-        let at = group(name).as_ptr() as usize;
-        let start = text.as_ptr() as usize + found.range().0;
         // A group that took no part in the match has no position.
-        let before = at.checked_sub(start).and_then(|len| text.get(found.range().0..)?.get(..len));
+        let before =
+            text.substr_range(group(name)).and_then(|it| text.get(found.range().0..it.start));
         line + before.map_or(0, |before| before.bytes().filter(|byte| *byte == b'\n').count())
     };
     let has = |name: &str| rule.pattern.names().any(|own| own == name);

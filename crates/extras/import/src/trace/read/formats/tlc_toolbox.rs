@@ -31,7 +31,7 @@ pub fn read(input: &Input) -> Result<Trace, TraceError> {
         };
         read.states.push(vars.iter().map(value).collect::<Result<_, _>>()?);
         let name = record.get(ACTION).and_then(|action| action.get("name"));
-        read.actions.push(name.map(Value::display).unwrap_or_default());
+        read.actions.push(name.map_or_default(Value::display));
     }
     states::trace(States { vars, ..read }, input.part, input)
 }

@@ -14,11 +14,11 @@ pub fn recognizes(text: &str) -> bool {
 pub fn spans(json: &TextJson, line_of: &LineOf) -> Option<Vec<Span>> {
     let trace = json.get("traceId")?.text()?;
     let id = json.get("id")?.text()?;
-    let mut resource = json.get("localEndpoint").map(TextJson::flat).unwrap_or_default();
+    let mut resource = json.get("localEndpoint").map_or_default(TextJson::flat);
     for (name, _) in resource.iter_mut().filter(|(name, _)| name == "serviceName") {
         *name = SERVICE.to_string();
     }
-    let fields = json.get("tags").map(TextJson::flat).unwrap_or_default();
+    let fields = json.get("tags").map_or_default(TextJson::flat);
     let error = field(&fields, "error");
     let start = json.ns_at("timestamp").filter(|start| *start > 0);
     let event = |annotation: &TextJson| SpanEvent {

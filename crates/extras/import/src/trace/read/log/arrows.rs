@@ -92,7 +92,7 @@ fn is_list(events: &[LogEvent], ends: &[Endpoint], peers: &Peers, report: &Repor
     let hosts: BTreeSet<u32> = events.iter().map(|event| event.host).chain(named).collect();
     let may_be_list = hosts.len() <= HOSTS_MAX
         && ends.iter().any(|end| peers.has_both(&events[end.event]))
-        && ends.windows(2).all(|two| two[0].is_send == two[1].is_send);
+        && ends.array_windows().all(|[a, b]| a.is_send == b.is_send);
     if !may_be_list || report.given(Setting::Host) == Some(FROM_MESSAGE) {
         return may_be_list;
     }

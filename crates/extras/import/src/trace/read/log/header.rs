@@ -47,7 +47,7 @@ pub fn container(line: &str) -> (Option<&str>, &str) {
     let (name, rest) = line.split_at(line.find(|c| !is_part(c)).unwrap_or(line.len()));
     let is_name = name.starts_with(|c: char| c.is_ascii_lowercase()) && !is_level(name);
     match rest.strip_prefix(' ').and_then(|rest| rest.trim_start().strip_prefix('|')) {
-        Some(rest) if is_name => (Some(name), rest.strip_prefix(' ').unwrap_or(rest)),
+        Some(rest) if is_name => (Some(name), rest.trim_prefix(' ')),
         _ => (None, line),
     }
 }
@@ -120,5 +120,5 @@ pub fn without(line: &str, stamp: Range<usize>) -> String {
     let is_empty = PREFIXES.contains(&before);
     let rest = format!("{} {behind}", if is_empty { "" } else { before });
     let rest = rest.trim_start_matches([' ', ':', ',', '|']).trim_end();
-    rest.strip_prefix("- ").unwrap_or(rest).to_string()
+    rest.trim_prefix("- ").to_string()
 }

@@ -124,8 +124,9 @@ fn words(text: &str) -> impl Iterator<Item = &str> {
     text.split(|c: char| !c.is_alphabetic()).flat_map(|word| {
         let mut rest = word;
         std::iter::from_fn(move || {
-            let is_hump = |two: &[u8]| two[0].is_ascii_lowercase() && two[1].is_ascii_uppercase();
-            let end = rest.as_bytes().windows(2).position(is_hump).map_or(rest.len(), |at| at + 1);
+            let is_hump = |[a, b]: &[u8; 2]| a.is_ascii_lowercase() && b.is_ascii_uppercase();
+            let end =
+                rest.as_bytes().array_windows().position(is_hump).map_or(rest.len(), |at| at + 1);
             let word;
             (word, rest) = rest.split_at(end);
             Some(word).filter(|word| !word.is_empty())

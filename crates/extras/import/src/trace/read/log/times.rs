@@ -180,8 +180,8 @@ fn without_ids(
     });
     let mut numbers: Vec<_> = numbers.collect();
     numbers.sort_unstable();
-    let changes = numbers.windows(2).filter(|two| two[0].0 == two[1].0 && two[0].2 != two[1].2);
-    let falls = changes.clone().filter(|two| two[1].2 < two[0].2).count();
+    let changes = numbers.array_windows().filter(|[a, b]| a.0 == b.0 && a.2 != b.2);
+    let falls = changes.clone().filter(|[a, b]| b.2 < a.2).count();
     // Random ids fall every other time, and a clock only when it is set back.
     if falls > 1 && 4 * falls > changes.count() {
         stamps.fill(None);
@@ -274,7 +274,7 @@ fn note_missing(
     report: &Reporter,
 ) {
     let line = report.line(line);
-    let written = written.map(|text| format!(" \"{}\"", shorten(&text))).unwrap_or_default();
+    let written = written.map_or_default(|text| format!(" \"{}\"", shorten(&text)));
     let effect = if is_enough {
         StaticText::new("They stay next to the event before them", "它们紧跟在前一个事件之后")
     } else {
@@ -304,8 +304,8 @@ pub fn sort(events: &mut [LogEvent], placing: Placing) {
     let mut reversed = 0;
     for events in events.chunk_by_mut(|one, next| file(one) == file(next)) {
         let times: Vec<u64> = events.iter().filter_map(|event| event.time).collect();
-        let falls = times.windows(2).filter(|two| is_earlier(two[1], two[0])).count();
-        let rises = times.windows(2).filter(|two| is_earlier(two[0], two[1])).count();
+        let falls = times.array_windows().filter(|&&[a, b]| is_earlier(b, a)).count();
+        let rises = times.array_windows().filter(|&&[a, b]| is_earlier(a, b)).count();
         if falls > 1 && falls > 4 * rises {
             // Untimed lines stay after the line above them.
             events.chunk_by_mut(|_, next| next.is_untimed).for_each(<[_]>::reverse);
