@@ -23,8 +23,22 @@ const NOT_FOR_PROTOCOLS: &[&str] = &[
 /// From the lowest.
 const PAGE_LAYERS: [&[&str]; 4] = [&["state"], &["ui"], &["features", "tools"], &["shell"]];
 
-/// The one module that may look into a note, for highlighting and roles.
-const READS_NOTES: &str = "notes::reading";
+/// The files that may look into a text.
+const READ_TEXTS: [&str; 9] = [
+    // The one module that finds names in our sentences.
+    "crates/presentation/src/notes/reading.rs",
+    // They decode the marks and the set phrases of stored stories, which can't be reworded.
+    "crates/scenario/src/note_marks.rs",
+    "crates/scenario/src/set_phrases.rs",
+    // They read what a user's script has written, or make one of its identifiers.
+    "crates/extras/check/src/model_check/invariants.rs",
+    "crates/presentation/src/script/marks.rs",
+    "crates/presentation/src/text/notation.rs",
+    "crates/protocols/src/own/view/shown.rs",
+    // They check and index texts, at build time and for the search.
+    "crates/protocol-files/src",
+    "crates/search/src/entry.rs",
+];
 
 const WORDS_PER_MAP: usize = 1_500;
 
@@ -89,33 +103,39 @@ fn no_layer_of_the_page_imports_from_a_higher_one() {
 
 /// Rewording a sentence must not change what code does with it.
 #[test]
-fn the_narration_does_not_take_its_own_text_apart() {
-    let mut wrong = Vec::new();
+fn no_code_takes_our_own_texts_apart() {
+    let (mut wrong, mut unused) = (Vec::new(), Vec::from(READ_TEXTS));
     for source in sources() {
-        let module = module_of(&source);
-        let writes_notes = module.starts_with("crates/narration/src")
-            || module.starts_with("crates/presentation/src::notes")
-            || ["::remarks", "::refusals", "::view::text"].iter().any(|it| module.ends_with(it));
-        if writes_notes && !module.ends_with(READS_NOTES) {
-            let code = source.code.split("#[cfg(test)]").next().unwrap_or_default();
-            let lines = text_surgery(code).into_iter();
-            wrong.extend(lines.map(|line| format!("{}:{line}", source.path.display())));
+        let is_test = module_of(&source).split("::").any(|part| part == "tests");
+        if is_test || source.path.starts_with("crates/testing") {
+            continue;
+        }
+
+        let code = source.code.split("#[cfg(test)]\nmod tests {").next().unwrap_or_default();
+        for line in text_surgery(code) {
+            match READ_TEXTS.into_iter().find(|reader| source.path.starts_with(reader)) {
+                Some(reader) => unused.retain(|it| *it != reader),
+                None => wrong.push(format!("{}:{line}", source.path.display())),
+            }
         }
     }
     report("sentences that are split, searched or spliced", &wrong);
+    assert!(unused.is_empty(), "these need no exception: {unused:?}");
 }
 
 #[test]
 fn text_surgery_is_found() {
     assert_eq!(text_surgery("a.en.contains(x);\nnodes.contains(x);\nzh.replace(a, b);"), [1, 3]);
     assert_eq!(text_surgery("note.get(lang).split_once(x)"), [1]);
+    assert_eq!(text_surgery("a.en.trim_end();\na.en.trim_end_matches(x);"), [2]);
 }
 
 /// The lines that call a method of `str` that looks into a text in one of the languages.
 fn text_surgery(code: &str) -> Vec<usize> {
     let text = r"(\b(en|zh)|\.get\((lang|Lang::\w+)\))\s*";
-    let method = r"\.(contains|starts_with|ends_with|r?find|r?split|strip_|replace|trim_|match)";
-    let call = Regex::new(&format!("{text}{method}")).expect("a pattern");
+    let searches = "contains|starts_with|ends_with|r?find|r?split|match";
+    let edits = r"strip_|replace|trim_\w*(matches|fix)";
+    let call = Regex::new(&format!(r"{text}\.({searches}|{edits})")).expect("a pattern");
     call.find_iter(code).map(|found| code[..found.end()].lines().count()).collect()
 }
 

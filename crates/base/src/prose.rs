@@ -1,4 +1,5 @@
-//! Operations on texts: sentences, lists and patterns with gaps.
+//! Operations on texts: sentences, lists and patterns with gaps. Those that fit a text into a
+//! sentence look at the kind of its characters, and never at its words.
 
 use crate::lang::{Lang, LocalizedText, StaticText};
 
@@ -19,6 +20,31 @@ pub fn sentence(text: &str, lang: Lang) -> String {
         sentence.push(if lang == Lang::En { '.' } else { '。' });
     }
     sentence
+}
+
+/// A sentence in either language without its full stop.
+pub fn without_full_stop(sentence: &str) -> &str {
+    sentence.trim_end_matches(['.', '。'])
+}
+
+/// The space that Chinese has before a text that begins with a Latin letter or a digit.
+pub fn space_before(text: &str) -> &'static str {
+    if text.starts_with(|first: char| first.is_ascii()) { " " } else { "" }
+}
+
+/// The space that Chinese has after a text that ends with a Latin letter or a digit.
+pub fn space_after(text: &str) -> &'static str {
+    if text.ends_with(|last: char| last.is_ascii()) { " " } else { "" }
+}
+
+/// The Chinese brackets for a text: square ones if it ends with round ones.
+pub fn brackets_around(text: &str) -> (char, char) {
+    if text.ends_with('）') { ('［', '］') } else { ('（', '）') }
+}
+
+/// Whether a name would run into an English sentence, because it is not one capitalized word.
+pub fn needs_quotes(name: &str) -> bool {
+    name.contains(' ') || name.starts_with(|first: char| first.is_ascii_lowercase())
 }
 
 /// The texts with the separator between them, in both languages.

@@ -2,6 +2,7 @@
 
 use splitbrain_base::lang::{Lang, LocalizedText, StaticText};
 use splitbrain_base::localized;
+use splitbrain_base::prose::{brackets_around, space_before};
 
 use crate::cluster::cluster_info::ClusterInfo;
 use crate::remark::Remark;
@@ -102,14 +103,13 @@ impl Refusal {
     /// The act and its reason, followed by the name of the rule.
     pub fn with_rule(&self, cluster: &ClusterInfo) -> LocalizedText {
         let title = self.rule.title(cluster);
-        let (open, close) = if title.zh.ends_with('）') { ('［', '］') } else { ('（', '）') };
+        let (open, close) = brackets_around(&title.zh);
         localized!("{} ({})", "{}{open}{}{close}", self.with_reason(), title)
     }
 
     /// The act and its reason.
     pub fn with_reason(&self) -> LocalizedText {
-        // Chinese has a space before a name or a number.
-        let space = if self.reason.zh.starts_with(|it: char| it.is_ascii()) { " " } else { "" };
+        let space = space_before(&self.reason.zh);
         localized!("{}, because {}", "{}，因为{space}{}", self.act, self.reason)
     }
 }

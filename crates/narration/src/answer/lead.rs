@@ -6,9 +6,9 @@ use splitbrain_base::localized;
 use splitbrain_judge::operation::Action;
 use splitbrain_presentation::clients::ledger::Request;
 use splitbrain_presentation::events::lanes::Clients;
-use splitbrain_presentation::notes::reading::with_roles;
+use splitbrain_presentation::notes::reading::{as_clause, with_roles};
 use splitbrain_presentation::player::{Moment, Player};
-use splitbrain_presentation::text::words::{as_clause, joined, sentence};
+use splitbrain_presentation::text::words::{joined, sentence};
 use splitbrain_sim::sort::sort_by_number;
 
 use crate::answer::facts::{Fact, Kind, answer_to};

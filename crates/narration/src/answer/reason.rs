@@ -6,8 +6,9 @@
 use splitbrain_base::lang::LocalizedText;
 use splitbrain_base::localized;
 use splitbrain_presentation::events::lanes::{At, Clients};
+use splitbrain_presentation::notes::reading::as_clause;
 use splitbrain_presentation::player::{EventCategory, Player};
-use splitbrain_presentation::text::words::{as_clause, spaced};
+use splitbrain_presentation::text::words::spaced;
 
 use crate::answer::facts::{Fact, Kind};
 use crate::answer::reruns::{KeyStep, Tested};

@@ -1,9 +1,12 @@
 //! Analyses the text of a note: its reading time, and the words that name nodes, messages or
 //! values.
+//!
+//! No other module looks for names in a sentence. What it finds decides how a note is worded,
+//! highlighted and timed, and never what happens in a run or what is claimed of it.
 
 use splitbrain_base::lang::{Lang, LocalizedText, StaticText};
 use splitbrain_base::text;
-use splitbrain_scenario::writer_names::WriterNames;
+use splitbrain_scenario::writer_names::{ACCOUNTS, WriterNames};
 use splitbrain_sim::protocol::NodeId;
 
 use crate::player::ClusterInfo;
@@ -220,6 +223,37 @@ fn introduce(text: &str, lang: Lang, cluster: &ClusterInfo, known: &mut Vec<Stat
         result += &span.text;
     }
     result
+}
+
+/// A sentence as part of another one: without its capital, unless it begins with a name.
+pub fn as_clause(text: &LocalizedText) -> LocalizedText {
+    let en = match text.en.split_once(' ') {
+        Some((word @ ("The" | "There" | "All" | "On" | "As"), rest)) => {
+            format!("{} {rest}", word.to_ascii_lowercase())
+        }
+        _ => text.en.clone(),
+    };
+    LocalizedText::new(en, &text.zh)
+}
+
+/// A text with names in place of accounts, in either language.
+pub(crate) fn with_accounts(text: &str, names: &WriterNames) -> String {
+    let mut named = String::new();
+    let mut rest = text;
+    // One pass, because a name may contain the word of another account.
+    'text: while let Some(letter) = rest.chars().next() {
+        for account in ACCOUNTS {
+            let after = rest.strip_prefix(account.en).or(rest.strip_prefix(account.zh));
+            if let Some((name, after)) = names.get(account.en).zip(after) {
+                named += name;
+                rest = after;
+                continue 'text;
+            }
+        }
+        named.push(letter);
+        rest = &rest[letter.len_utf8()..];
+    }
+    named
 }
 
 /// A note's position for screen readers, such as "Note 5 of 6". `index` counts from 0.

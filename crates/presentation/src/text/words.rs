@@ -1,8 +1,7 @@
-//! Grammar helpers: names, lists, capitals and full stops. Some inspect a text to fit words around
-//! it, which affects only the wording and never the meaning.
+//! Grammar helpers: names, lists, capitals and full stops.
 
 use splitbrain_base::lang::{Lang, LocalizedText};
-use splitbrain_base::prose::capitalised;
+use splitbrain_base::prose::{capitalised, needs_quotes, space_before};
 use splitbrain_sim::protocol::NodeId;
 use splitbrain_sim::time::Time;
 
@@ -80,11 +79,7 @@ pub fn at_time(time: Time, text: &LocalizedText) -> LocalizedText {
 pub fn property_name(cluster: &ClusterInfo, property: usize) -> LocalizedText {
     let text = cluster.properties[property].text;
     let name = LocalizedText::new(text.name(Lang::En), text.name(Lang::Zh));
-    if name.en.contains(' ') || name.en.starts_with(|it: char| it.is_ascii_lowercase()) {
-        localized!("“{}”", "“{}”", name)
-    } else {
-        name
-    }
+    if needs_quotes(&name.en) { localized!("“{}”", "“{}”", name) } else { name }
 }
 
 /// That a property is violated, as a sentence without its full stop.
@@ -92,20 +87,9 @@ pub fn violated(cluster: &ClusterInfo, property: usize) -> LocalizedText {
     localized!("{} is violated", "违反了{}", spaced(&property_name(cluster, property)))
 }
 
-/// A sentence as part of another one: without its capital, unless it begins with a name.
-pub fn as_clause(text: &LocalizedText) -> LocalizedText {
-    let en = match text.en.split_once(' ') {
-        Some((word @ ("The" | "There" | "All" | "On" | "As"), rest)) => {
-            format!("{} {rest}", word.to_ascii_lowercase())
-        }
-        _ => text.en.clone(),
-    };
-    LocalizedText::new(en, &text.zh)
-}
-
 /// The text with a space before its Chinese, if that begins with Latin letters.
 pub fn spaced(text: &LocalizedText) -> LocalizedText {
-    let gap = if text.zh.starts_with(|it: char| it.is_ascii()) { " " } else { "" };
+    let gap = space_before(&text.zh);
     localized!("{}", "{gap}{}", text)
 }
 

@@ -8,6 +8,7 @@ use std::fmt;
 
 use splitbrain_base::lang::{LocalizedText, StaticText};
 use splitbrain_base::localized;
+use splitbrain_base::prose::space_after;
 use splitbrain_presentation::measures::Measure;
 
 pub use parser::GoalError;
@@ -66,7 +67,7 @@ impl Goal {
             Direction::Least => StaticText::new("Lowest", "最低"),
             Direction::Most => StaticText::new("Highest", "最高"),
         };
-        let gap = if subject.zh.ends_with(|last: char| last.is_ascii()) { " " } else { "" };
+        let gap = space_after(&subject.zh);
         let mut text = localized!("{0} {1}", "{1}{gap}{0}", best, subject);
         for (index, limit) in self.limits.iter().map(Threshold::text).enumerate() {
             text.en += &format!("{} {}", if index == 0 { ", with" } else { " and" }, limit.en);

@@ -4,6 +4,7 @@ use std::fmt;
 
 use splitbrain_base::lang::{LocalizedText, StaticText};
 use splitbrain_base::localized;
+use splitbrain_base::prose::space_after;
 use splitbrain_presentation::measures::{Measure, Row, Unit};
 
 use crate::numbers;
@@ -181,7 +182,7 @@ impl Threshold {
     pub fn text(&self) -> LocalizedText {
         let (subject, relation) = (self.statistic.of(self.measure), self.relation.title());
         let bound = format!("{}{}", self.bound, numbers::suffix(self.measure.unit()));
-        let gap = if subject.zh.ends_with(|last: char| last.is_ascii()) { " " } else { "" };
+        let gap = space_after(&subject.zh);
         localized!("{} {} {bound}", "{}{gap}{} {bound}", subject, relation)
     }
 }

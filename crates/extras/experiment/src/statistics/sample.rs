@@ -1,6 +1,7 @@
 //! The values of one measure over the runs of one setting, and the statistics of those values.
 
 use splitbrain_base::lang::{Lang, LocalizedText};
+use splitbrain_base::prose::space_after;
 use splitbrain_base::{localized, text};
 use splitbrain_presentation::measures::{Measure, Row, Unit};
 
@@ -86,9 +87,8 @@ impl Statistic {
         let title = measure.title();
         let key = self.key();
         let zh = self.title(Lang::Zh);
-        let gap = |is_latin: bool| if is_latin { " " } else { "" };
-        let before = gap(title.zh.ends_with(|last: char| last.is_ascii()));
-        let zh = format!("{}{before}的{}{zh}", title.zh, gap(zh.is_ascii()));
+        let (before, after) = (space_after(&title.zh), if zh.is_ascii() { " " } else { "" });
+        let zh = format!("{}{before}的{after}{zh}", title.zh);
         match measure {
             Measure::Broken | Measure::Lost if self == Statistic::Mean => {
                 localized!("share of {}", "{}占比", title)

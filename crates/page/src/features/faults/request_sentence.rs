@@ -1,6 +1,7 @@
 //! A client's request as a sentence: "A client asks P1 to propose green", where node and value can
 //! be changed.
 
+use splitbrain_base::lang::{Piece, pieces};
 use splitbrain_presentation::player::ClusterInfo;
 use splitbrain_presentation::request_form::{
     Entry, RequestForm, Requester, offer, read, requester,
@@ -47,8 +48,8 @@ impl RequestSentence<'_> {
         let form = &self.draft.form;
         let requester = requester(self.cluster, self.draft.node, form);
         // The sentence needs a verb, because that is the control that selects the kind of request.
-        let lacks_verb = requester == Requester::Operator && !form.sentence.en.contains("{verb}");
-        let what = if lacks_verb {
+        let has_verb = pieces(form.sentence.en).any(|piece| piece == Piece::Field("verb"));
+        let what = if requester == Requester::Operator && !has_verb {
             self.ui.t(words::OPERATOR_ASKS).into()
         } else {
             form.template(self.ui.lang)

@@ -3,6 +3,7 @@
 use std::rc::Rc;
 
 use splitbrain_base::lang::StaticText;
+use splitbrain_base::prose::without_full_stop;
 use splitbrain_draw::memo::memo;
 use splitbrain_draw::timeline::{StepMark, Steps};
 use splitbrain_render::destination::WRITE;
@@ -253,7 +254,7 @@ fn steps(Props { ui, session, language, typed, lit, outcomes }: &Props) -> Html 
 
 fn editor_error(Diagnostic { span, message, replacement, .. }: &Diagnostic) -> ScriptError {
     // The editor ends the sentence itself.
-    let (english, chinese) = (message.en.trim_end_matches('.'), message.zh.trim_end_matches('。'));
+    let (english, chinese) = (without_full_stop(&message.en), without_full_stop(&message.zh));
     let error = ScriptError::new(TextRange::new(span.start, span.end), english, chinese);
     match replacement {
         Some(text) => error.mended_by(text),
