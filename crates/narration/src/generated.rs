@@ -17,6 +17,6 @@ pub(crate) fn merge(mut generated: Vec<Note>, written: Vec<Note>) -> Vec<Note> {
 /// The notes of a narration that the story's author wrote. A counterexample has no author.
 pub fn written_notes(narration: &Narration, story: &Story) -> Vec<Note> {
     let mut notes = narration.notes.clone();
-    notes.retain(|note| note.by_author && !story.is_found() && is_written(&note.text, story));
+    notes.retain(|note| !story.is_found() && note.author.is_some_and(|it| is_written(it, story)));
     notes
 }

@@ -6,6 +6,7 @@ use splitbrain_presentation::notes::Note;
 use splitbrain_presentation::player::{Moment, Player};
 use splitbrain_presentation::verdict::final_state::FinalState;
 use splitbrain_presentation::verdict::settling::{EndState, Settling};
+use splitbrain_scenario::scenario::Author;
 use splitbrain_sim::time::Time;
 
 use crate::Narration;
@@ -84,7 +85,7 @@ pub(super) fn outcome_with_note(
         .fold(end.activity.last_progress, Time::max);
     let time = true_from(player, &state, end, told, is_available);
     let moment = Moment { applied: player.events_until(time), time };
-    (outcome, Note { moment, text, by_author: answer.is_some() })
+    (outcome, Note { moment, text, author: answer.and(Some(Author::BuiltIn)) })
 }
 
 /// Finds an early time after `from` at which the run already has its outcome, so that the reader

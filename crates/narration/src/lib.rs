@@ -156,7 +156,7 @@ pub(crate) fn add_note(
     };
     let moment = Moment { applied: event + 1, time: time_of(player, event + 1) };
     if let Some(text) = text_of_event(player, highlights, event) {
-        notes.insert(place, Note { moment, text, by_author: false });
+        notes.insert(place, Note { moment, text, author: None });
     }
 }
 
@@ -189,7 +189,11 @@ fn author_notes(player: &dyn Player, story: &Story, compared: Compared) -> Vec<N
         let of_event = time_of(original, applied);
         let is_first = of_event.us() == 0 && story.has_predictions();
         let time = if is_later || is_first { note.at } else { of_event };
-        Note { moment: Moment { applied, time }, text: note.text.clone(), by_author: true }
+        Note {
+            moment: Moment { applied, time },
+            text: note.text.clone(),
+            author: Some(note.author),
+        }
     });
     let mut notes: Vec<Note> = notes.collect();
     question::put_before_answers(&mut notes, original);

@@ -34,5 +34,5 @@ pub(crate) fn is_before_step(player: &dyn Player, note: &Note) -> bool {
             next.time == note.moment.time && (next.is_fault || next.kind == EventCategory::Request)
         })
     };
-    note.by_author && !note.is_question() && is_step()
+    note.has_author() && !note.is_question() && is_step()
 }

@@ -9,17 +9,17 @@ use crate::Narration;
 /// on a violation and a generated note wait for their moment.
 pub fn leads_scene(narration: &Narration, index: usize) -> bool {
     let Some(note) = narration.notes.get(index) else { return false };
-    let previous = narration.notes[..index].iter().rfind(|other| other.by_author);
+    let previous = narration.notes[..index].iter().rfind(|other| other.has_author());
     let is_answer = previous.is_some_and(|previous| previous.is_question());
     let violated = violation_stop(narration).map(|stop| stop.time);
-    note.by_author && !note.is_question() && !is_answer && violated != Some(note.moment.time)
+    note.has_author() && !note.is_question() && !is_answer && violated != Some(note.moment.time)
 }
 
 /// The author's note that tells of a story's violation: the first one from there on. `None` if the
 /// run is not the one that the author has told.
 pub fn note_on_violation(narration: &Narration) -> Option<&Note> {
     let violation = narration.violation.as_ref()?;
-    if narration.difference.is_some() || narration.notes.iter().any(|note| !note.by_author) {
+    if narration.difference.is_some() || narration.notes.iter().any(|note| !note.has_author()) {
         return None;
     }
     narration.notes.iter().find(|note| note.moment >= violation.moment && !note.is_question())

@@ -6,7 +6,7 @@ use splitbrain_draw::figure::Drawings;
 use splitbrain_mermaid::DiagramPlayer;
 use splitbrain_narration::Narration;
 use splitbrain_presentation::player::{Player, moment_at};
-use splitbrain_presentation::text::writer_names::named_note;
+use splitbrain_presentation::text::writer_names::named_summary;
 use splitbrain_presentation::written::WrittenRun;
 use splitbrain_scenario::link::comments::without_comments;
 use splitbrain_sim::time::Time;
@@ -130,7 +130,7 @@ impl Timeline<'_> {
             let narration = run.map_or(&untold, Run::narration);
             let answer = run.and_then(Run::answer);
             let summary =
-                &run.map_or_default(|run| named_note(&run.scenario.story.summary, lang, player));
+                &run.map_or_default(|run| named_summary(&run.scenario.story, lang, player));
             let playing = Playing { sides, narration, answer, summary, end, lang, display };
             let picture = playing.draw(at, options, (title, payload), Drawings::ALL);
             return picture.ok_or_else(|| format!("this {noun} has nothing to render"));

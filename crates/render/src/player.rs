@@ -18,9 +18,8 @@ use splitbrain_presentation::events::lanes::Clients;
 use splitbrain_presentation::notes::Note;
 use splitbrain_presentation::player::{Moment, Player, moment_at};
 use splitbrain_presentation::text::words::property_name;
-use splitbrain_presentation::text::writer_names::named_note;
+use splitbrain_presentation::text::writer_names::{named_note, with_names};
 use splitbrain_presentation::written::WrittenRun;
-use splitbrain_scenario::annotation::is_annotation;
 use splitbrain_scenario::comparison::SIDES_MAX;
 use splitbrain_scenario::scenario::Scenario;
 use splitbrain_sim::protocol::PropertyKind;
@@ -190,7 +189,7 @@ impl<'a> Playing<'a> {
     /// The text of an image at its answer.
     fn caption(&self, answer: &Answer) -> String {
         match self.summary() {
-            "" => named_note(&answer.note.text, self.lang, self.sides[0].player),
+            "" => named_note(&answer.note, self.lang, self.sides[0].player),
             _ => self.opening(),
         }
     }
@@ -205,10 +204,10 @@ impl<'a> Playing<'a> {
     fn both_answers(&self) -> Option<String> {
         let (Side { player, scenario }, lang) = (&self.sides[0], self.lang);
         let (own, story) = (self.summary(), &(*scenario)?.story);
-        if own.is_empty() || !is_annotation(&story.summary) || story.has_predictions() {
+        if own.is_empty() || story.users_answer().is_none() || story.has_predictions() {
             return None;
         }
-        let result = named_note(&self.answer?.lead.result, lang, *player);
+        let result = with_names(self.answer?.lead.result.get(lang), *player);
         let [of_author, of_simulator] = [AUTHORS_ANSWER, SIMULATED_RESULT].map(|it| it.get(lang));
         Some(text!(
             lang,
@@ -399,7 +398,7 @@ impl<'a> Playing<'a> {
     /// The latest note at a moment, if that is a written one.
     pub(crate) fn written_note(&self, at: Moment) -> Option<&'a Note> {
         let note = &self.narration.notes[figure_notes::index_at(self.narration, at)?];
-        note.by_author.then_some(note)
+        note.has_author().then_some(note)
     }
 
     /// Whether a node or a link has failed or recovered since the latest written note, which may

@@ -8,7 +8,7 @@ use splitbrain_sim::time::Time;
 
 use crate::hidden::Sign;
 use crate::prediction::{CHOICES_MAX, Choice, Prediction, is_question};
-use crate::scenario::{NextStep, Origin, Story, StoryNote};
+use crate::scenario::{Author, NextStep, Origin, Story, StoryNote};
 use crate::set_phrases::{COUNTEREXAMPLE, FOUND};
 
 /// It follows the last choice. Brackets without it are prose, as they are in older links.
@@ -22,7 +22,7 @@ const BEFORE_REQUEST: &str = "[before request] ";
 /// The notes that stand for a story's notes, choices and hidden signs.
 pub(crate) fn stored_notes(story: &Story) -> Vec<StoryNote> {
     let mark = |at, mark: &str, words: &str| {
-        StoryNote::new(at, LocalizedText::same([mark, words].concat()))
+        StoryNote::new(at, LocalizedText::same([mark, words].concat()), Author::Annotator)
     };
     let signs = Vec::from_iter(story.hidden_signs.iter().map(|sign| sign.name())).join(" ");
     let mut stored = Vec::new();
@@ -72,6 +72,18 @@ fn next_step_in(text: &LocalizedText) -> Option<NextStep> {
 fn signs_in(text: &LocalizedText) -> Option<Vec<Sign>> {
     let names = text.en.strip_prefix(HIDE)?.split_whitespace();
     names.map(Sign::named).collect::<Option<Vec<_>>>().filter(|signs| !signs.is_empty())
+}
+
+/// The author that a link or a file gives a text. They have no field for it: an annotator's text is
+/// stored for both languages alike, a storyteller's for one, and ours is translated.
+pub fn author_of(stored: &LocalizedText) -> Author {
+    if stored.en == stored.zh {
+        Author::Annotator
+    } else if stored.en.is_empty() || stored.zh.is_empty() {
+        Author::Storyteller
+    } else {
+        Author::BuiltIn
+    }
 }
 
 /// The origin that a link or a file gives a story with this title and summary.

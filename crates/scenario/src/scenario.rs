@@ -78,7 +78,10 @@ pub struct TimedRequest {
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Story {
     pub title: LocalizedText,
+    /// [`Story::set_summary`] sets it with its author.
     pub summary: LocalizedText,
+    /// The default if there is no summary.
+    pub summary_author: Author,
     /// A suggestion of something that the reader could change in the scenario.
     pub try_this: LocalizedText,
     /// The notes to show during playback, sorted by time.
@@ -88,7 +91,20 @@ pub struct Story {
     pub origin: Origin,
 }
 
-/// Who has written a story.
+/// Who has written a note or a summary. It is set where the text is made or decoded.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub enum Author {
+    /// The gallery or the model checker. The text calls nodes by their ids, and gets a writer's
+    /// names when it is shown.
+    #[default]
+    BuiltIn,
+    /// A user who comments on a run, in a scenario's text or in the page. The generated notes stay.
+    Annotator,
+    /// A user who tells a whole run in one language, in place of the generated notes.
+    Storyteller,
+}
+
+/// How a story has come about.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub enum Origin {
     /// A person.
@@ -101,6 +117,20 @@ pub enum Origin {
 }
 
 impl Story {
+    pub fn set_summary(&mut self, summary: LocalizedText, author: Author) {
+        self.summary_author = if summary.is_empty() { Author::default() } else { author };
+        self.summary = summary;
+    }
+
+    pub fn clear_summary(&mut self) {
+        self.set_summary(LocalizedText::default(), Author::default());
+    }
+
+    /// Returns the summary if it is a user's own answer to the title's question.
+    pub fn users_answer(&self) -> Option<&LocalizedText> {
+        (self.summary_author == Author::Annotator).then_some(&self.summary)
+    }
+
     /// Returns whether the story has a summary, or directs its run.
     pub fn tells(&self) -> bool {
         self.directs() || !self.summary.is_empty()
@@ -143,6 +173,7 @@ pub struct StoryNote {
     /// instant.
     pub before: Option<NextStep>,
     pub text: LocalizedText,
+    pub author: Author,
     /// The choices, if the note is a question that has some.
     pub prediction: Option<Prediction>,
     /// Whether its words tie it to the story's broken rule, so that it is true only with that.
@@ -160,15 +191,23 @@ pub enum NextStep {
 
 impl StoryNote {
     /// Makes a note without choices.
-    pub fn new(at: Time, text: LocalizedText) -> StoryNote {
+    pub fn new(at: Time, text: LocalizedText, author: Author) -> StoryNote {
         let (needs_broken_rule, begins_loop) = (says_here(&text), text.en == LOOP_BEGINS.en);
-        StoryNote { at, before: None, text, prediction: None, needs_broken_rule, begins_loop }
+        StoryNote {
+            at,
+            before: None,
+            text,
+            author,
+            prediction: None,
+            needs_broken_rule,
+            begins_loop,
+        }
     }
 
     /// Returns the note as its writer lists it: by itself, then each choice as a note of its own.
     pub fn spelled_out(&self) -> impl Iterator<Item = StoryNote> {
         let choices = self.prediction.iter().flat_map(|prediction| &prediction.choices);
         let texts = [&self.text].into_iter().chain(choices.map(|choice| &choice.spelling));
-        texts.map(|text| StoryNote::new(self.at, text.clone()))
+        texts.map(|text| StoryNote::new(self.at, text.clone(), self.author))
     }
 }

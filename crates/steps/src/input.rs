@@ -20,7 +20,7 @@ impl Input {
         inputs.extend(scenario.requests.iter().cloned().map(Input::Request));
         for note in scenario.story.notes.iter().flat_map(StoryNote::spelled_out) {
             let text = if note.text.en.is_empty() { &note.text.zh } else { &note.text.en };
-            if is_written(&note.text, &scenario.story) {
+            if is_written(note.author, &scenario.story) {
                 inputs.push(Input::Note(note.at, text.trim().replace('\n', " ")));
             }
         }

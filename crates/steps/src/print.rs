@@ -152,7 +152,7 @@ impl Printer<'_> {
 
         for note in &story.notes {
             let mut steps = Vec::new();
-            if is_written(&note.text, story) {
+            if is_written(note.author, story) {
                 steps.extend(prose_step("note", &note.text, lang));
             }
             if let Some(prediction) = &note.prediction {

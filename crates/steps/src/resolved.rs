@@ -52,7 +52,7 @@ impl Resolved {
     pub fn gives(&self, stored: &ValidScenario) -> bool {
         let mut written = stored.to_scenario();
         written.base = self.scenario.base;
-        written.story.notes.retain(|note| is_written(&note.text, &stored.story));
+        written.story.notes.retain(|note| is_written(note.author, &stored.story));
         // A link from before predictions has their choices as plain notes.
         let mut own = self.scenario.to_scenario();
         let is_plain = |story: &Story| story.hidden_signs.is_empty() && !story.has_predictions();

@@ -2,7 +2,6 @@
 
 use std::io::Write;
 
-use splitbrain::scenario::annotation::is_annotation;
 use splitbrain::scenario::json::Json;
 use splitbrain::sim::time::Time;
 use splitbrain_base::lang::LocalizedText;
@@ -22,7 +21,7 @@ pub fn print(run: &Run, as_json: bool, out: &mut impl Write) -> Result<(), CliEr
         if !as_json {
             writeln!(out, "notes{}", number.map_or_default(|it| format!(" of side {it}")))?;
         }
-        for (time, text) in in_order(run.told(side), &run.scenario.story.summary) {
+        for (time, text) in in_order(run.told(side), run.scenario.story.users_answer()) {
             if as_json {
                 let mut fields = vec![("note", Json::text(&text)), ("at", Json::Whole(time.us()))];
                 fields.extend(number.map(|it| ("side", Json::Whole(it))));
@@ -37,24 +36,24 @@ pub fn print(run: &Run, as_json: bool, out: &mut impl Write) -> Result<(), CliEr
 
 /// The notes, and among them the explanation of the violation, unless an author has a note on it.
 /// The whole answer comes last, after what reruns have shown and after the author's `summary`.
-fn in_order(told: Told, summary: &LocalizedText) -> Vec<(Time, String)> {
+fn in_order(told: Told, summary: Option<&LocalizedText>) -> Vec<(Time, String)> {
     let Told { mut narration, answer, has_ending_note, .. } = told;
     if let Some(answer) = answer {
         narration.notes.truncate(narration.notes.len() - usize::from(has_ending_note));
         let mut texts = answer.reruns.clone();
-        if summary.is_empty() || !is_annotation(summary) {
-            texts.push(answer.text());
-        } else {
+        if let Some(summary) = summary {
             texts.push(LocalizedText::same(format!("{} {}", AUTHORS_ANSWER.en, summary.en)));
             texts.push(LocalizedText::same(format!(
                 "{} {}",
                 SIMULATED_RESULT.en,
                 answer.text().en
             )));
+        } else {
+            texts.push(answer.text());
         }
         narration.notes.extend(texts.into_iter().map(|text| Note { text, ..answer.note.clone() }));
     }
-    let has_note = |at| narration.notes.iter().any(|note| note.by_author && note.moment == at);
+    let has_note = |at| narration.notes.iter().any(|note| note.has_author() && note.moment == at);
     let violation = narration.violation.filter(|violation| !has_note(violation.moment));
     let notes = narration.notes.into_iter().map(|note| (note.moment, note.text.en));
     let mut all: Vec<_> = notes.collect();

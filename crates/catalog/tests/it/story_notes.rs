@@ -7,7 +7,7 @@ use splitbrain_base::lang::{Lang, LocalizedText, StaticText};
 use splitbrain_catalog as catalog;
 use splitbrain_presentation::comparison::Played;
 use splitbrain_scenario::gallery::build::story;
-use splitbrain_scenario::scenario::{Scenario, Story, StoryNote};
+use splitbrain_scenario::scenario::{Author, Scenario, Story, StoryNote};
 use splitbrain_scenario_testkit::runs;
 use splitbrain_sim::time::Time;
 
@@ -223,7 +223,8 @@ mod thorough {
             (experiment.change)(&mut scenario);
             let sides = runs::finished_sides(&scenario);
             let StaticText { en, zh } = entry.answer;
-            let answer = StoryNote::new(scenario.until, LocalizedText::new(en, zh));
+            let answer =
+                StoryNote::new(scenario.until, LocalizedText::new(en, zh), Author::BuiltIn);
             let found = faults_of(&Story { notes: vec![answer], ..Story::default() }, &sides);
             wrong.extend(found.into_iter().map(|fault| format!("{}: {fault}", entry.id)));
             // Only its observer says what is chosen.

@@ -4,9 +4,9 @@ use splitbrain_base::lang::LocalizedText;
 use splitbrain_presentation::measures::{DEADLINE_MS_DEFAULT, Measure};
 use splitbrain_presentation::player::ClusterInfo;
 use splitbrain_presentation::request_form::Entry;
-use splitbrain_scenario::annotation::is_annotation;
 use splitbrain_scenario::frozen::{corrected_in, traffic_corrected_in};
 use splitbrain_scenario::link::Provenance;
+use splitbrain_scenario::link::can_hold;
 use splitbrain_scenario::registry::{self, ProtocolInfo};
 use splitbrain_scenario::scenario::{Scenario, Story};
 use splitbrain_scenario::validate::{ScenarioError, ValidScenario};
@@ -88,7 +88,7 @@ impl Experiment {
     pub fn written_like(self, scenario: &ValidScenario, infos: &[ProtocolInfo]) -> Experiment {
         let title = &scenario.story.title;
         let built_in = without_own_story(scenario.to_scenario(), infos).story.title;
-        let is_own = is_annotation(title) && *title != built_in;
+        let is_own = can_hold(title) && *title != built_in;
         let title = if is_own { title.en.clone() } else { String::new() };
         Experiment { title, names: scenario.names.clone(), ..self }
     }

@@ -141,7 +141,7 @@ impl Answer {
             lead: Lead { result: text.clone(), ..Lead::default() },
             rows: Vec::new(),
             reruns: Vec::new(),
-            note: Note { moment, text, by_author: false },
+            note: Note { moment, text, author: None },
             violation: None,
             is_cut_short: false,
             outcomes,

@@ -74,7 +74,7 @@ fn states_fact(highlight: &Highlight) -> bool {
 impl Draft {
     fn drawn(self) -> Note {
         let texts = Vec::from_iter(self.sentences.into_iter().map(|sentence| sentence.text));
-        Note { moment: self.moment, text: paragraph(&texts), by_author: false }
+        Note { moment: self.moment, text: paragraph(&texts), author: None }
     }
 }
 

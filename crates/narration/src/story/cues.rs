@@ -8,10 +8,10 @@ use splitbrain_presentation::notes::reading::named_nodes;
 use splitbrain_presentation::notes::scene::{Scene, Topic};
 use splitbrain_presentation::notes::told::{Cast, NamedKind};
 use splitbrain_presentation::player::{ClusterInfo, Moment, Player, moment_at};
-use splitbrain_presentation::text::writer_names::{named_note, with_ids};
+use splitbrain_presentation::text::writer_names::{named_note, named_text, with_ids};
 use splitbrain_protocols::listing::{Cue, STORY_CUES, StoryCues};
 use splitbrain_scenario::prediction::Prediction;
-use splitbrain_scenario::scenario::{Scenario, StoryNote};
+use splitbrain_scenario::scenario::{Author, Scenario, StoryNote};
 use splitbrain_sim::protocol::NodeId;
 use splitbrain_sim::time::Time;
 
@@ -95,6 +95,8 @@ pub fn side_of(note: &Note, scenario: &Scenario) -> Option<usize> {
 pub struct Asked {
     /// The index of the question.
     pub note: usize,
+    /// Who has written the question and its choices.
+    pub author: Author,
     pub prediction: Prediction,
 }
 
@@ -104,13 +106,18 @@ pub fn predictions_in(narration: &Narration, scenario: &Scenario) -> Vec<Asked> 
         return Vec::new();
     }
     let predictions = scenario.story.predictions();
-    predictions.map(|(note, prediction)| Asked { note, prediction: prediction.clone() }).collect()
+    let asked = |(note, prediction): (usize, &Prediction)| Asked {
+        note,
+        author: scenario.story.notes[note].author,
+        prediction: prediction.clone(),
+    };
+    predictions.map(asked).collect()
 }
 
 /// The narration for an image, in which nobody can pick a choice: each question has its answer.
 pub fn with_answers(narration: &Narration, scenario: &Scenario) -> Narration {
     let mut answered = narration.clone();
-    for Asked { note, prediction } in predictions_in(narration, scenario) {
+    for Asked { note, prediction, .. } in predictions_in(narration, scenario) {
         if let (Some(note), Some(right)) = (answered.notes.get_mut(note), prediction.right()) {
             note.text = localized!("{} Answer: {}.", "{}答案：{}。", &note.text, &right.label);
         }
@@ -131,8 +138,7 @@ pub fn notes_on_side(
     let mut notes = Vec::new();
     for (note, answered) in narration.notes.iter().zip(with_answers(narration, scenario).notes) {
         if written.contains(note) && side_of(note, scenario).is_none_or(|told| told == side) {
-            let [en, zh] =
-                [Lang::En, Lang::Zh].map(|lang| named_note(&answered.text, lang, player));
+            let [en, zh] = [Lang::En, Lang::Zh].map(|lang| named_note(&answered, lang, player));
             notes.push(Note { text: LocalizedText { en, zh }, ..answered });
         }
     }
@@ -141,11 +147,12 @@ pub fn notes_on_side(
         for note in &mut notes {
             let Moment { time, .. } = note.moment;
             let mut stored = scenario.story.notes.iter().filter(|it| it.at == time);
-            note.moment.applied =
-                match stored.find(|it| named_note(&it.text, Lang::En, player) == note.text.en) {
-                    Some(stored) => events_before(player, stored),
-                    None => player.events_until(time),
-                };
+            note.moment.applied = match stored
+                .find(|it| named_text(&it.text, it.author, Lang::En, player) == note.text.en)
+            {
+                Some(stored) => events_before(player, stored),
+                None => player.events_until(time),
+            };
         }
     }
     notes
@@ -162,7 +169,7 @@ pub fn scenes_on_side(
     let mut cues = cues(scenario).into_iter();
     let mut scenes = Vec::new();
     let (mut from, mut to) = (Moment::default(), Moment::default());
-    for (index, note) in narration.notes.iter().enumerate().filter(|(_, note)| note.by_author) {
+    for (index, note) in narration.notes.iter().enumerate().filter(|(_, note)| note.has_author()) {
         let mut at = note.moment;
         if is_compared {
             at = moment_at(player, at.time);

@@ -102,7 +102,7 @@ fn answer(
     let context = EndingContext { point: *point, is_available, ..context };
     let answer = Answer::of(&**subject.run.player.borrow(), told, context, tested);
     // An author's sentence tells of all sides.
-    if subject.all_sides.len() == 1 || answer.note.by_author || point.is_some() {
+    if subject.all_sides.len() == 1 || answer.note.has_author() || point.is_some() {
         return Some(answer);
     }
     let players = Vec::from_iter(subject.all_sides.iter().map(|side| side.borrow()));

@@ -3,7 +3,7 @@
 use splitbrain_base::lang::Lang;
 use splitbrain_presentation::notes::Note;
 use splitbrain_presentation::player::{Moment, Player, moment_at};
-use splitbrain_presentation::text::writer_names::named_note;
+use splitbrain_presentation::text::writer_names::{named_note, with_names};
 use splitbrain_sim::time::Time;
 
 use crate::note_order::is_before_step;
@@ -19,8 +19,8 @@ pub const STOP_SECONDS_MIN: f64 = 4.0;
 /// the run is no longer the author's.
 fn shown(narration: &Narration) -> Vec<(usize, &Note)> {
     let mut notes = Vec::from_iter(narration.notes.iter().enumerate());
-    if narration.difference.is_none() && notes.iter().any(|(_, note)| note.by_author) {
-        notes.retain(|(_, note)| note.by_author);
+    if narration.difference.is_none() && notes.iter().any(|(_, note)| note.has_author()) {
+        notes.retain(|(_, note)| note.has_author());
     }
     notes
 }
@@ -67,7 +67,7 @@ pub fn last_moment_at(narration: &Narration, player: &dyn Player, time: Time) ->
 /// Whether the latest note of a figure at a time is a written one.
 pub fn is_written_at(narration: &Narration, time: Time) -> bool {
     let latest = shown(narration).into_iter().rfind(|(_, note)| note.moment.time <= time);
-    latest.is_some_and(|(_, note)| note.by_author)
+    latest.is_some_and(|(_, note)| note.has_author())
 }
 
 /// Whether the note of a stop is shown on the way there.
@@ -136,7 +136,7 @@ fn untold_violation(narration: &Narration, at: Moment) -> Option<&ViolationStory
 /// comes with its answer, which the picture shows.
 pub fn note_at(narration: &Narration, at: Moment, lang: Lang, player: &dyn Player) -> String {
     if let Some(violation) = untold_violation(narration, at) {
-        return named_note(&violation.headline, lang, player);
+        return with_names(violation.headline.get(lang), player);
     }
 
     let mut reached = shown(narration);
@@ -146,5 +146,5 @@ pub fn note_at(narration: &Narration, at: Moment, lang: Lang, player: &dyn Playe
         note.moment == latest || note.moment.time == latest.time && !is_before_step(player, note)
     });
     let together = &reached[reached.len().saturating_sub(TOGETHER_MAX)..];
-    Vec::from_iter(together.iter().map(|(_, note)| named_note(&note.text, lang, player))).join(" ")
+    Vec::from_iter(together.iter().map(|(_, note)| named_note(note, lang, player))).join(" ")
 }

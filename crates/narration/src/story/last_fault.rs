@@ -2,7 +2,7 @@
 
 use splitbrain_presentation::notes::Note;
 use splitbrain_presentation::player::{Moment, Player, Status};
-use splitbrain_scenario::annotation::is_annotation;
+use splitbrain_scenario::scenario::Author;
 use splitbrain_sim::fault::Fault;
 use splitbrain_sim::time::Time;
 
@@ -12,7 +12,7 @@ use crate::story::figure_notes::last_moment_at;
 /// The times of the notes that a user has written, if the run is the one they were written for.
 pub(super) fn written_times(narration: &Narration) -> impl DoubleEndedIterator<Item = Time> {
     let notes = if narration.difference.is_none() { &narration.notes[..] } else { &[] };
-    let is_users = |note: &&Note| note.by_author && is_annotation(&note.text);
+    let is_users = |note: &&Note| note.author == Some(Author::Annotator);
     notes.iter().filter(is_users).map(|note| note.moment.time)
 }
 

@@ -37,9 +37,9 @@ pub fn telling_time(
         return Some(time_with_fault(narration, player).unwrap_or(last));
     }
 
-    let authored = narration.notes.iter().rfind(|note| note.by_author);
+    let authored = narration.notes.iter().rfind(|note| note.has_author());
     // By the time of a generated ending, nothing happens any more.
-    let ending = narration.notes.last().filter(|note| !note.by_author);
+    let ending = narration.notes.last().filter(|note| !note.has_author());
     let notes = &narration.notes[..narration.notes.len() - usize::from(ending.is_some())];
     let times = || notes.iter().map(|note| note.moment.time);
     let events = player.fault_outcomes().into_iter().filter_map(|outcome| outcome.event);

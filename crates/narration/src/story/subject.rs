@@ -10,7 +10,6 @@ use splitbrain_scenario::annotation::is_annotated;
 use splitbrain_scenario::comparison::{self, ScriptMapping};
 use splitbrain_scenario::gallery::{Entry, Lesson};
 use splitbrain_scenario::scenario::Scenario;
-use splitbrain_scenario::scenario::Story;
 use splitbrain_scenario::validate::ValidScenario;
 use splitbrain_sim::fault::TimedFault;
 
@@ -174,7 +173,11 @@ pub fn original(script: &Scenario, opened: Option<&ValidScenario>) -> Option<Val
 
 /// Whether a scenario has the story of an earlier one. An edit takes the author's answer away.
 pub fn has_story_of(script: &Scenario, earlier: &Scenario) -> bool {
-    let unanswered = || Story { summary: LocalizedText::default(), ..earlier.story.clone() };
+    let unanswered = || {
+        let mut story = earlier.story.clone();
+        story.clear_summary();
+        story
+    };
     script.story == earlier.story || script.story == unanswered()
 }
 

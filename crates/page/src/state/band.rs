@@ -35,7 +35,7 @@ impl Model {
     /// note is still being read.
     pub(crate) fn is_note_faded(&self) -> bool {
         let is_read =
-            self.note_now().is_some_and(|note| note.by_author || self.story.waits_at_notes);
+            self.note_now().is_some_and(|note| note.has_author() || self.story.waits_at_notes);
         is_read && self.story.progress.approach.is_some() && self.story.leading().is_none()
     }
 

@@ -8,14 +8,15 @@ use splitbrain_narration::story::figure_notes;
 use splitbrain_presentation::cluster::grid::GridChoice;
 use splitbrain_presentation::cluster::grid_threshold::shows_grid;
 use splitbrain_presentation::cluster::hidden::Hidden;
+use splitbrain_presentation::notes::Note;
 use splitbrain_presentation::player::{FaultOutcome, LocalizedText, Moment, Player};
 use splitbrain_presentation::script::requests::FormsByNode;
 use splitbrain_presentation::script::words as script_words;
-use splitbrain_presentation::text::writer_names::named_note;
+use splitbrain_presentation::text::writer_names::{named_note, named_summary, named_text};
 use splitbrain_scenario::annotation::is_annotated;
 use splitbrain_scenario::comparison;
 use splitbrain_scenario::comparison::SIDES_MAX;
-use splitbrain_scenario::scenario::{Scenario, Story};
+use splitbrain_scenario::scenario::{Author, Scenario, Story};
 use splitbrain_scenario::validate::ValidScenario;
 use splitbrain_scenario::writer_names::WriterNames;
 use splitbrain_sim::params::Params;
@@ -76,9 +77,21 @@ impl Run {
         self.whole.as_ref().map_or(&self.scenario, ValidScenario::shared)
     }
 
-    /// A note or a sentence about this run as it is read, with the writer's names.
+    /// One of our sentences about this run as it is read, with the writer's names.
     pub fn named(&self, text: &LocalizedText, lang: Lang) -> String {
-        named_note(text, lang, &**self.player.borrow())
+        self.named_text(text, Author::BuiltIn, lang)
+    }
+
+    pub fn named_text(&self, text: &LocalizedText, author: Author, lang: Lang) -> String {
+        named_text(text, author, lang, &**self.player.borrow())
+    }
+
+    pub fn named_note(&self, note: &Note, lang: Lang) -> String {
+        named_note(note, lang, &**self.player.borrow())
+    }
+
+    pub fn named_summary(&self, story: &Story, lang: Lang) -> String {
+        named_summary(story, lang, &**self.player.borrow())
     }
 
     /// The position after every event at or before `time`.

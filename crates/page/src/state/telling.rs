@@ -196,12 +196,6 @@ impl Telling {
         self.tag().is_some()
     }
 
-    /// The run's summary: the author's, or the tag if the run has changed and that summary may no
-    /// longer be true.
-    pub fn summary<'a>(&'a self, by_author: &'a LocalizedText) -> &'a LocalizedText {
-        self.tag().unwrap_or(by_author)
-    }
-
     /// The notes of the run; empty until it is narrated.
     pub fn notes(&self) -> &[Note] {
         &self.told.narration.notes

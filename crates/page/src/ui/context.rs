@@ -401,7 +401,7 @@ impl UiContext {
 }
 
 impl RenderContext<'_> {
-    /// A note or a sentence about the run, in the page's language and with the writer's names.
+    /// One of our sentences about the run, in the page's language and with the writer's names.
     pub fn named(&self, text: &LocalizedText) -> String {
         self.run.named(text, self.ui.lang)
     }

@@ -206,7 +206,7 @@ fn played(model: &mut Model) -> (Vec<f64>, Vec<(Option<usize>, Moment)>) {
         if !model.playback.is_playing() {
             break;
         }
-        if model.story.note != before && model.note_now().is_some_and(|it| !it.by_author) {
+        if model.story.note != before && model.note_now().is_some_and(|it| !it.has_author()) {
             changes.push(now_ms);
         }
         frames.push((model.story.note, model.run().expect("a run").playhead));
@@ -223,7 +223,7 @@ fn the_run_slows_down_so_that_each_generated_note_can_be_read() {
         assert!(changes.len() > 2, "{pace:?}: {changes:?}");
         let least_ms = if pace == WAITING { 4_000.0 } else { 1_000.0 };
         assert!(changes.windows(2).all(|pair| pair[1] - pair[0] >= least_ms), "{changes:?}");
-        let crash = model.telling.notes().iter().position(|note| !note.by_author);
+        let crash = model.telling.notes().iter().position(|note| !note.has_author());
         let mut under_it = frames.iter().filter(|(note, _)| *note == crash).map(|(_, at)| at.time);
         assert!(under_it.next() < under_it.nth(5), "{pace:?}");
     }

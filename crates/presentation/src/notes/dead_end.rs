@@ -4,7 +4,7 @@
 //! note.
 
 use splitbrain_base::lang::{LocalizedText, StaticText};
-use splitbrain_scenario::scenario::{Story, StoryNote};
+use splitbrain_scenario::scenario::{Author, Story, StoryNote};
 use splitbrain_scenario::set_phrases::LOOP_BEGINS;
 use splitbrain_sim::protocol::PropertyKind;
 use splitbrain_sim::time::Time;
@@ -79,6 +79,6 @@ pub fn mark_loop(story: &mut Story, from: Time) {
     let verdict = story.notes.pop();
     story.notes.retain(|note| note.at < from);
     let text = LocalizedText::new(LOOP_BEGINS.en, LOOP_BEGINS.zh);
-    story.notes.push(StoryNote::new(from, text));
+    story.notes.push(StoryNote::new(from, text, Author::BuiltIn));
     story.notes.extend(verdict.map(|note| StoryNote { at: note.at.max(from), ..note }));
 }

@@ -14,6 +14,7 @@ pub mod unsent;
 
 use splitbrain_base::lang::{Lang, LocalizedText};
 use splitbrain_scenario::prediction::is_question;
+use splitbrain_scenario::scenario::Author;
 
 use crate::player::Moment;
 
@@ -25,11 +26,15 @@ pub const NOTE_LAG_US: u64 = 2_000;
 pub struct Note {
     pub moment: Moment,
     pub text: LocalizedText,
-    /// Whether the story's author wrote the note. Otherwise it is generated from the run's events.
-    pub by_author: bool,
+    /// `None` if the note is generated from the run's events.
+    pub author: Option<Author>,
 }
 
 impl Note {
+    pub fn has_author(&self) -> bool {
+        self.author.is_some()
+    }
+
     /// Whether the note is a question, at which playback waits. The next note at the same time is
     /// its answer.
     pub fn is_question(&self) -> bool {

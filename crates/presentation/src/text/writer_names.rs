@@ -4,10 +4,12 @@
 use std::rc::Rc;
 
 use splitbrain_base::lang::{Lang, LocalizedText};
-use splitbrain_scenario::writer_names::{ACCOUNTS, WriterNames};
+use splitbrain_scenario::scenario::{Author, Story};
+use splitbrain_scenario::writer_names::WriterNames;
 
 use crate::cluster::description::Description;
-use crate::notes::reading::{Named, Span, is_han, spans_with};
+use crate::notes::Note;
+use crate::notes::reading::{Named, Span, is_han, spans_with, with_accounts};
 use crate::player::{ClusterInfo, Player};
 use crate::shown::{Cell, Item};
 
@@ -53,10 +55,22 @@ pub fn named_spans(text: &str, player: &dyn Player) -> Vec<Span> {
     spans_with(text, player.cluster(), player.names())
 }
 
-/// A note as it is read. What a user has typed, which is in one language, stays as it is.
-pub fn named_note(note: &LocalizedText, lang: Lang, player: &dyn Player) -> String {
-    let is_typed = note.en == note.zh || note.en.is_empty() || note.zh.is_empty();
-    if is_typed { note.get(lang).to_string() } else { with_names(note.get(lang), player) }
+/// A note as it is read.
+pub fn named_note(note: &Note, lang: Lang, player: &dyn Player) -> String {
+    named_text(&note.text, note.author.unwrap_or(Author::BuiltIn), lang, player)
+}
+
+/// A story's summary as it is read.
+pub fn named_summary(story: &Story, lang: Lang, player: &dyn Player) -> String {
+    named_text(&story.summary, story.summary_author, lang, player)
+}
+
+/// A text as it is read. What a user has typed stays as it is.
+pub fn named_text(text: &LocalizedText, author: Author, lang: Lang, player: &dyn Player) -> String {
+    match author {
+        Author::BuiltIn => with_names(text.get(lang), player),
+        Author::Annotator | Author::Storyteller => text.get(lang).to_string(),
+    }
 }
 
 /// One of our texts, with names in place of ids and accounts. Quoted values stay.
@@ -105,24 +119,4 @@ pub fn with_ids(text: &str, player: &dyn Player) -> String {
         }
     }
     plain
-}
-
-/// A text with names in place of accounts, in either language.
-fn with_accounts(text: &str, names: &WriterNames) -> String {
-    let mut named = String::new();
-    let mut rest = text;
-    // One pass, because a name may contain the word of another account.
-    'text: while let Some(letter) = rest.chars().next() {
-        for account in ACCOUNTS {
-            let after = rest.strip_prefix(account.en).or(rest.strip_prefix(account.zh));
-            if let Some((name, after)) = names.get(account.en).zip(after) {
-                named += name;
-                rest = after;
-                continue 'text;
-            }
-        }
-        named.push(letter);
-        rest = &rest[letter.len_utf8()..];
-    }
-    named
 }

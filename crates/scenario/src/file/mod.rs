@@ -8,6 +8,7 @@ pub mod reader;
 pub mod upgrade;
 
 use splitbrain_base::lang::LocalizedText;
+use splitbrain_base::prose::without_full_stop;
 use splitbrain_sim::params::Params;
 use splitbrain_sim::request_text::RequestText;
 use splitbrain_sim::time::Time;
@@ -22,11 +23,11 @@ use crate::json::{self, Json, JsonError};
 use crate::link::Decoded;
 use crate::link::provenance::Provenance;
 use crate::link::syntax::SourceSpan;
-use crate::note_marks::{restore, stored_notes};
+use crate::note_marks::{author_of, restore, stored_notes};
 use crate::numbering::Numbering;
 use crate::problem::{Place, Problem, ScenarioError};
 use crate::registry::{self, ProtocolInfo};
-use crate::scenario::{Scenario, Story, StoryNote, TimedRequest};
+use crate::scenario::{Author, Scenario, Story, StoryNote, TimedRequest};
 use crate::script::TEXT;
 use crate::validate::ValidScenario;
 use crate::writer_names::{WriterNames, is_account};
@@ -440,23 +441,30 @@ fn note_json(note: &StoryNote) -> Json {
 }
 
 fn read_story(file: &Fields, story: &mut Story) -> Result<(), FileError> {
-    let told = [
-        ("title", &mut story.title),
-        ("summary", &mut story.summary),
-        ("try", &mut story.try_this),
-    ];
+    // A file repeats the texts of its gallery story, which are ours even without a translation.
+    let mut stored = stored_notes(story);
+    let inherited = story.notes.iter().map(|note| &note.text).chain([&story.summary]);
+    let inherited = Vec::from_iter(inherited.filter(|text| !text.is_empty()).cloned());
+    let author =
+        |text: &_| if inherited.contains(text) { Author::BuiltIn } else { author_of(text) };
+
+    let mut summary = story.summary.clone();
+    let told =
+        [("title", &mut story.title), ("summary", &mut summary), ("try", &mut story.try_this)];
     for (key, prose) in told {
         if let Some(at) = file.find(key) {
             *prose = read_prose(&at.object(&["en", "zh"])?)?;
         }
     }
-    let mut stored = stored_notes(story);
+    story.set_summary(summary.clone(), author(&summary));
+
     if let Some(notes) = file.find("notes") {
         stored.clear();
         for at in notes.list()? {
             let fields = at.object(&["at_us", "en", "zh"])?;
             let at = Time(fields.u64("at_us")?.unwrap_or_default());
-            stored.push(StoryNote::new(at, read_prose(&fields)?));
+            let text = read_prose(&fields)?;
+            stored.push(StoryNote::new(at, text.clone(), author(&text)));
         }
     }
     restore(story, stored);
@@ -481,7 +489,7 @@ fn read_names(at: &At, ids: &[String]) -> Result<WriterNames, FileError> {
             return Err(FileError::UnknownNode { place: Place::Nodes, name: id.clone() });
         }
         if let Err(why) = names.set(id, at.field(id, value).text()?, &taken) {
-            let message = format!("names.{id}: {}", why.en.trim_end_matches('.'));
+            let message = format!("names.{id}: {}", without_full_stop(&why.en));
             let problem = Problem::Refused { message };
             return Err(FileError::Scenario(ScenarioError::At { place: Place::Nodes, problem }));
         }

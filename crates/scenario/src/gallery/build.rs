@@ -8,7 +8,7 @@ use splitbrain_sim::request_text::RequestText;
 use splitbrain_sim::time::Time;
 use splitbrain_sim::world::network::{DiskConfig, Network};
 
-use crate::scenario::{Scenario, Story, StoryNote, TimedRequest};
+use crate::scenario::{Author, Scenario, Story, StoryNote, TimedRequest};
 use crate::writer_names::WriterNames;
 
 /// A scenario with the usual network and disks, no faults and no story.
@@ -101,7 +101,9 @@ pub fn story(
         summary: prose(summary),
         try_this: prose(try_this),
         notes: notes
-            .map(|(ms, en, zh)| StoryNote::new(Time::from_ms(*ms), prose((en, zh))))
+            .map(|(ms, en, zh)| {
+                StoryNote::new(Time::from_ms(*ms), prose((en, zh)), Author::BuiltIn)
+            })
             .collect(),
         ..Story::default()
     }

@@ -45,6 +45,7 @@ use crate::link::error::{LinkError, LinkErrorKind};
 pub use crate::link::keys::KERNEL_KEYS;
 pub use crate::link::provenance::{Comparison, Provenance};
 use crate::link::reader::Reader;
+pub use crate::link::story::can_hold;
 use crate::registry::{self, ProtocolInfo};
 use crate::scenario::Scenario;
 use crate::validate::ValidScenario;

@@ -4,21 +4,25 @@
 use splitbrain_base::lang::LocalizedText;
 use splitbrain_sim::time::Time;
 
-use crate::annotation::is_annotation;
 use crate::link::packed_text;
-use crate::note_marks::{restore, stored_notes};
-use crate::scenario::{Story, StoryNote};
+use crate::note_marks::{author_of, restore, stored_notes};
+use crate::scenario::{Author, Story, StoryNote};
 
 /// With its dot, the key can't be the name of a script's constant.
 pub const KEY: &str = "scenario.story";
 /// No valid story has a tab in its texts.
 const SEPARATOR: char = '\t';
 
+/// Whether a readable link, which has one field for both languages, can hold a text.
+pub fn can_hold(text: &LocalizedText) -> bool {
+    author_of(text) == Author::Annotator
+}
+
 /// Packs a story; `None` if it has more than this value can hold.
 pub fn pack(story: &Story) -> Option<String> {
     let notes = stored_notes(story);
     let mut texts = notes.iter().map(|note| &note.text).chain([&story.title, &story.summary]);
-    if !story.try_this.is_empty() || !texts.all(is_annotation) {
+    if !story.try_this.is_empty() || !texts.all(can_hold) {
         return None;
     }
     let mut fields = format!("{}{SEPARATOR}{}", story.title.en, story.summary.en);
@@ -32,15 +36,12 @@ pub fn pack(story: &Story) -> Option<String> {
 pub fn unpack(value: &str) -> Option<Story> {
     let fields = packed_text::unpack(value)?;
     let mut fields = fields.split(SEPARATOR);
-    let mut story = Story {
-        title: LocalizedText::same(fields.next()?),
-        summary: LocalizedText::same(fields.next()?),
-        ..Story::default()
-    };
+    let mut story = Story { title: LocalizedText::same(fields.next()?), ..Story::default() };
+    story.set_summary(LocalizedText::same(fields.next()?), Author::Annotator);
     let mut notes = Vec::new();
     while let Some(us) = fields.next() {
         let text = LocalizedText::same(fields.next()?);
-        notes.push(StoryNote::new(Time(us.parse().ok()?), text));
+        notes.push(StoryNote::new(Time(us.parse().ok()?), text, Author::Annotator));
     }
     restore(&mut story, notes);
     Some(story)

@@ -4,11 +4,12 @@ use base64ct::{Base64UrlUnpadded, Encoding};
 use miniz_oxide::deflate;
 use proptest::prelude::*;
 use splitbrain_base::lang::LocalizedText;
+use splitbrain_scenario::annotation::is_annotated;
 use splitbrain_scenario::file;
 use splitbrain_scenario::gallery::Gallery;
 use splitbrain_scenario::link::error::{LinkError, LinkErrorKind};
 use splitbrain_scenario::link::{self, Decoded, Provenance};
-use splitbrain_scenario::scenario::{Scenario, StoryNote};
+use splitbrain_scenario::scenario::{Author, Scenario, Story, StoryNote};
 use splitbrain_scenario::validate;
 use splitbrain_scenario_testkit::beacon::Beacon;
 use splitbrain_scenario_testkit::scenarios::{from_gallery, generated, protocols, valid};
@@ -29,8 +30,31 @@ fn pack(scenario: &Scenario) -> String {
 fn told(mut scenario: Scenario) -> Scenario {
     scenario.story.title = LocalizedText::new("Two \"values\"\nchosen", "选定了两个值");
     let text = LocalizedText::new("<b>not HTML</b>", "🙂");
-    scenario.story.notes = vec![StoryNote::new(Time(3), text)];
+    scenario.story.notes = vec![StoryNote::new(Time(3), text, Author::BuiltIn)];
     scenario
+}
+
+#[test]
+fn a_stored_note_gets_its_author_when_it_is_decoded() {
+    let json = r#"{"scenario": "paxos", "title": {"en": "Mine"}, "summary": {"en": "S", "zh": "S"},
+        "notes": [{"at_us": 1, "en": "a", "zh": "a"}, {"at_us": 2, "en": "b"},
+                  {"at_us": 3, "en": "c", "zh": "丙"}]}"#;
+    let scenario = file::from_json(json, &protocols()).expect("a scenario").scenario;
+
+    let authors = Vec::from_iter(scenario.story.notes.iter().map(|note| note.author));
+    assert_eq!(authors, [Author::Annotator, Author::Storyteller, Author::BuiltIn]);
+    assert_eq!(scenario.story.users_answer(), Some(&LocalizedText::same("S")));
+    assert_eq!(decode(&pack(&scenario)).expect("a link").scenario.story, scenario.story);
+}
+
+#[test]
+fn an_untranslated_note_of_ours_is_no_annotation() {
+    let story = |author| Story {
+        notes: vec![StoryNote::new(Time(3), LocalizedText::en("A1 crashes."), author)],
+        ..Story::default()
+    };
+    assert!(is_annotated(&story(Author::Annotator)));
+    assert!(!is_annotated(&story(Author::BuiltIn)));
 }
 
 /// A third client makes S3 node 5. The entry's faults name S3 too, as node 4.
@@ -95,7 +119,7 @@ fn an_old_packed_link_tells_its_story() {
     let en = "A2 is down for a while & nobody notices.";
     assert_eq!(story.summary, LocalizedText::new(en, "A2 停了一会儿,没有人注意到。"));
     let text = LocalizedText::new("A2 is down now", "A2 停机");
-    assert_eq!(story.notes, [StoryNote::new(Time::from_ms(20), text)]);
+    assert_eq!(story.notes, [StoryNote::new(Time::from_ms(20), text, Author::BuiltIn)]);
     assert_eq!(decoded.scenario.base, Some("paxos.peace"));
     assert_eq!(decoded.scenario.faults.len(), 2);
 }

@@ -30,7 +30,7 @@ use splitbrain_scenario::hidden::{Hidden, SIGNS};
 use splitbrain_scenario::note_marks::is_reserved;
 use splitbrain_scenario::note_marks::{attach_choices, origin_of};
 use splitbrain_scenario::problem::{TEXT_LEN_MAX, TWINS_MAX};
-use splitbrain_scenario::scenario::NextStep;
+use splitbrain_scenario::scenario::{Author, NextStep};
 use splitbrain_scenario::scenario::{Scenario, StoryNote};
 use splitbrain_scenario::text::{Diagnostic, ParsedStep, StepKind, Word, as_sentence};
 use splitbrain_scenario::validate::{self, NOTES_MAX, Problem, TIME_MAX, ValidScenario};
@@ -296,7 +296,8 @@ impl<'a> Resolver<'a> {
                 self.error(localized!("The scenario already has a summary.", "场景已经有简介了。"))
             );
         }
-        self.scenario.story.summary = self.prose(text)?;
+        let summary = self.prose(text)?;
+        self.scenario.story.set_summary(summary, Author::Annotator);
         Ok(())
     }
 
@@ -305,7 +306,7 @@ impl<'a> Resolver<'a> {
         let text = self.prose(text)?;
         if !is_reserved(&text) {
             self.note_lines.push(self.source.line);
-            self.scenario.story.notes.push(StoryNote::new(self.note_time, text));
+            self.scenario.story.notes.push(StoryNote::new(self.note_time, text, Author::Annotator));
         }
         Ok(())
     }

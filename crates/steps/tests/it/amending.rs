@@ -2,7 +2,7 @@
 
 use splitbrain_base::lang::{Lang, LocalizedText};
 use splitbrain_catalog as catalog;
-use splitbrain_scenario::scenario::{Scenario, StoryNote};
+use splitbrain_scenario::scenario::{Author, Scenario, StoryNote};
 use splitbrain_scenario::validate::ValidScenario;
 use splitbrain_sim::fault::{Fault, MessageName, TimedFault};
 use splitbrain_sim::protocol::NodeId;
@@ -66,7 +66,11 @@ fn a_drop_just_after_an_awaited_event_leaves_that_wait_whole() {
 }
 
 fn noted(text: &str, at: Time) -> String {
-    let note = StoryNote::new(at, LocalizedText { en: "Look.".into(), zh: String::new() });
+    let note = StoryNote::new(
+        at,
+        LocalizedText { en: "Look.".into(), zh: String::new() },
+        Author::Storyteller,
+    );
     amended(text, |it| it.story.notes.push(note))
 }
 

@@ -7,7 +7,7 @@ use splitbrain_catalog::PROTOCOLS;
 use splitbrain_presentation::verdict::settling::{EndState, settling};
 use splitbrain_scenario::fault_table::{FAULTS, FaultParts};
 use splitbrain_scenario::link::faults::print_fault;
-use splitbrain_scenario::scenario::{NextStep, StoryNote};
+use splitbrain_scenario::scenario::{Author, NextStep, StoryNote};
 use splitbrain_scenario::{file, link};
 use splitbrain_sim::fault::Fault;
 use splitbrain_sim::time::Time;
@@ -180,7 +180,8 @@ fn a_note_keeps_its_place_among_the_steps_of_its_instant() {
     for at_us in [49_999, 50_000] {
         let today = resolved(&text("note N; restart A1"));
         let mut older = today.scenario.to_scenario();
-        older.story.notes = vec![StoryNote::new(Time(at_us), LocalizedText::same("N"))];
+        older.story.notes =
+            vec![StoryNote::new(Time(at_us), LocalizedText::same("N"), Author::Annotator)];
         assert!(today.gives(&splitbrain_catalog::validate(older).unwrap()));
     }
 }

@@ -9,6 +9,7 @@ use proptest::sample::{Index, select};
 use splitbrain_base::lang::LocalizedText;
 use splitbrain_catalog as catalog;
 use splitbrain_scenario::gallery::Entry;
+use splitbrain_scenario::note_marks::author_of;
 use splitbrain_scenario::registry::{self, ProtocolInfo};
 use splitbrain_scenario::scenario::{Scenario, Story, StoryNote, TimedRequest};
 use splitbrain_scenario::validate::{self, DURATION_US_MAX, PPM_MAX, TIME_MAX};
@@ -93,14 +94,13 @@ pub fn scenario_or_entry() -> BoxedStrategy<Scenario> {
 
 /// A scenario with a story of its author's, which only files and packed links can hold.
 pub fn with_own_story() -> BoxedStrategy<Scenario> {
-    let note = (time(), prose()).prop_map(|(at, text)| StoryNote::new(at, text));
+    let note =
+        (time(), prose()).prop_map(|(at, text)| StoryNote::new(at, text.clone(), author_of(&text)));
     let story = (prose(), prose(), prose(), vec(note, 0..3))
-        .prop_map(|(title, summary, try_this, notes)| Story {
-            title,
-            summary,
-            try_this,
-            notes,
-            ..Story::default()
+        .prop_map(|(title, summary, try_this, notes)| {
+            let mut story = Story { title, try_this, notes, ..Story::default() };
+            story.set_summary(summary.clone(), author_of(&summary));
+            story
         })
         .prop_filter("a story needs a title", |story| !story.title.is_empty());
     (scenario_or_entry(), story)

@@ -4,7 +4,7 @@ use splitbrain_base::lang::Lang;
 use splitbrain_presentation::events::diagram::hideable::HideableSet;
 use splitbrain_presentation::notes::Note;
 use splitbrain_presentation::player::{LocalizedText, Moment, Player};
-use splitbrain_scenario::scenario::Scenario;
+use splitbrain_scenario::scenario::{Author, Scenario};
 use splitbrain_scenario_testkit::runs::{finished, link_of, open};
 use splitbrain_timeline::Timeline;
 use splitbrain_timeline::axis::lanes_fit;
@@ -27,7 +27,11 @@ fn two_notes(player: &dyn Player) -> Vec<Note> {
     let count = player.event_count().min(EVENTS_MAX);
     let events = [count / 3, count * 5 / 7].into_iter().filter(|event| *event < count);
     let text = LocalizedText::same("A note.");
-    let note = |event| Note { moment: after(player, event), text: text.clone(), by_author: true };
+    let note = |event| Note {
+        moment: after(player, event),
+        text: text.clone(),
+        author: Some(Author::Annotator),
+    };
     events.map(note).collect()
 }
 
@@ -122,7 +126,8 @@ fn a_crash_at_any_moment_stands_above_its_effects() {
 }
 
 /// Two runs of Viewstamped Replication in which a replica acts on one message, and still needs
-/// equal ones from other replicas for a quorum. The timeline must not fold those or draw them hollow.
+/// equal ones from other replicas for a quorum. The timeline must not fold those or draw them
+/// hollow.
 #[test]
 fn a_reply_that_is_counted_is_not_drawn_as_late() {
     let view_change = "vr?n=7&log=longest&recovery=off&transfer=paper&seed=12211500380229635263&until=600&net=e6799-5530&dup=10000&fifo=1&disk=e2784-9219.13653&q=2479u-1-ry.13340u-1-wx1&f=117s5-2982.136k0-n184.141i8-6-59163.175w1.253d5-8-1.301o6-3.357d5-6-1.386c3.419t0.420t3.429o2-6.584l2-6-1-35405";

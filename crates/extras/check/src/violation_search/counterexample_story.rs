@@ -6,7 +6,7 @@ use splitbrain_narration::causes::with_causes;
 use splitbrain_narration::own_notes;
 use splitbrain_presentation::player::{ParamText, Player, ViolationView};
 use splitbrain_presentation::text::words::{property_name, sentence};
-use splitbrain_scenario::scenario::{Origin, Story, StoryNote};
+use splitbrain_scenario::scenario::{Author, Origin, Story, StoryNote};
 use splitbrain_scenario::set_phrases::{COUNTEREXAMPLE, FOUND};
 use splitbrain_sim::protocol::PropertyKind;
 
@@ -53,7 +53,7 @@ pub fn tell(
     let quoted = property_name(player.cluster(), found.property);
     let verdict = localized!("Violated: {}. {}", "违反：{}。{}", quoted, evidence);
     let at = player.outline(found.event).map_or(found.at, |event| event.time);
-    notes.push(StoryNote::new(at, verdict));
+    notes.push(StoryNote::new(at, verdict, Author::BuiltIn));
 
     Story {
         title: title(name),
@@ -78,7 +78,11 @@ pub(crate) fn example_story(player: &dyn Player, name: &str) -> Story {
         return Story::default();
     };
     let mut notes = notes_before(player, &found);
-    notes.push(StoryNote::new(found.at, localized!("Reached: {name}.", "已达到：{name}。")));
+    notes.push(StoryNote::new(
+        found.at,
+        localized!("Reached: {name}.", "已达到：{name}。"),
+        Author::BuiltIn,
+    ));
     Story {
         title: localized!("Example: {name}", "示例：{name}"),
         summary: LocalizedText::new(IN_EVERY_SCHEDULE.en, IN_EVERY_SCHEDULE.zh),
@@ -91,7 +95,7 @@ pub(crate) fn example_story(player: &dyn Player, name: &str) -> Story {
 fn notes_before(player: &dyn Player, violation: &ViolationView) -> Vec<StoryNote> {
     let own = own_notes(player, 0, &with_causes(player, violation)).into_iter();
     let before = own.filter(|note| note.moment.applied <= violation.event);
-    before.map(|note| StoryNote::new(note.moment.time, note.text)).collect()
+    before.map(|note| StoryNote::new(note.moment.time, note.text, Author::BuiltIn)).collect()
 }
 
 fn summary(name: StaticText, rules: &[BrokenRule<'_>], how_found: StaticText) -> LocalizedText {

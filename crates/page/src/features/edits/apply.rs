@@ -1,8 +1,6 @@
 //! The one way to edit: [`apply_edit`] makes a new scenario and runs it, at the playhead's time.
 
 use splitbrain_catalog as catalog;
-use splitbrain_presentation::player::LocalizedText;
-use splitbrain_scenario::annotation::is_annotation;
 use splitbrain_scenario::scenario::Scenario;
 use splitbrain_scenario::validate::ValidScenario;
 use splitbrain_sim::fault::TimedFault;
@@ -178,7 +176,7 @@ fn adjusted(
     // The writer's names stay even if `adjust` puts another scenario in this one's place.
     scenario.names = whole.names.clone();
     if !model.editor.shows_write && outdates_answer(whole, &scenario) {
-        scenario.story.summary = LocalizedText::default();
+        scenario.story.clear_summary();
     }
 
     match catalog::validate(scenario.clone()) {
@@ -192,12 +190,9 @@ fn adjusted(
 
 /// Whether an edit keeps its user's answer, but changes more of the run than its length.
 fn outdates_answer(before: &Scenario, after: &Scenario) -> bool {
-    let summary = &after.story.summary;
     let as_before =
         || Scenario { story: before.story.clone(), until: before.until, ..after.clone() };
-    !summary.is_empty()
-        && *summary == before.story.summary
-        && is_annotation(summary)
+    after.story.users_answer().is_some_and(|summary| *summary == before.story.summary)
         && as_before() != *before
 }
 

@@ -82,8 +82,8 @@ fn caption(model: &Model, run: &Run) -> Caption {
 
     let notes = model.telling.notes();
     let note = if text.is_empty() { None } else { note };
-    let written = note.filter(|note| notes.get(*note).is_some_and(|note| note.by_author));
-    let index = written.map(|note| notes[..note].iter().filter(|it| it.by_author).count());
+    let written = note.filter(|note| notes.get(*note).is_some_and(|note| note.has_author()));
+    let index = written.map(|note| notes[..note].iter().filter(|it| it.has_author()).count());
     Caption { index, text }
 }
 

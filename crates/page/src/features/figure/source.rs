@@ -108,7 +108,7 @@ impl Source {
             scenario: run.whole.is_some().then_some(&*run.scenario),
         });
         let (summary, end) =
-            (&runs[0].named(&runs[0].edited().story.summary, *lang), runs[0].until());
+            (&runs[0].named_summary(&runs[0].edited().story, *lang), runs[0].until());
         let answer = answer.as_deref();
         with(&Playing {
             sides: sides.collect(),
@@ -126,7 +126,7 @@ fn asking(model: &Model) -> Option<String> {
     let (offered, lang) = (prediction::offered(model)?, model.settings.lang);
     Some(match prediction::picked(model, offered.note) {
         Some(choice) => offered.prediction.choices[choice].feedback(lang),
-        None => model.run()?.named(&model.note_now()?.text, lang),
+        None => model.run()?.named_note(model.note_now()?, lang),
     })
 }
 

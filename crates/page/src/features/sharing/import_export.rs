@@ -231,7 +231,7 @@ pub fn playing<T>(
         sides: sides.collect(),
         narration: &model.telling.told.narration,
         answer: model.telling.answer().map(AsRef::as_ref),
-        summary: &run.named(&run.scenario.story.summary, lang),
+        summary: &run.named_summary(&run.scenario.story, lang),
         end: run.simulated,
         lang,
         display,

@@ -66,7 +66,6 @@ pub fn moments(model: &Model, run: &Run) -> Moments {
 /// Each row or note with the moment from which it is the choice, its label and its message.
 fn told(model: &Model, run: &Run) -> Vec<(Moment, String, Msg)> {
     let (story, lang) = (&model.story, model.settings.lang);
-    let labeled = |at: Moment, text: &LocalizedText| label(at, &run.named(text, lang), lang);
     if story.question.is_none() {
         // The notes after a lesson's open question would give its answer away.
         let is_open = model.lesson_taken().is_some() && recorded_answer(model).is_none();
@@ -75,7 +74,7 @@ fn told(model: &Model, run: &Run) -> Vec<(Moment, String, Msg)> {
             let label = if question.is_some_and(|time| note.moment.time > time) {
                 label(note.moment, &position(index, model.telling.notes().len(), lang), lang)
             } else {
-                labeled(note.moment, &note.text)
+                label(note.moment, &run.named_note(note, lang), lang)
             };
             (note.moment, label, StoryMsg::NotePicked { index }.into())
         });
@@ -86,7 +85,11 @@ fn told(model: &Model, run: &Run) -> Vec<(Moment, String, Msg)> {
     let marks = marks(rows, &[]).into_iter().map(|Marked { from, to, sentences }| {
         let texts = sentences.iter().map(|it| &it.text);
         let text = texts.fold(LocalizedText::default(), |all, next| joined(&all, next));
-        (from, labeled(from, &text), StoryMsg::AnswerFollowed { moment: to }.into())
+        (
+            from,
+            label(from, &run.named(&text, lang), lang),
+            StoryMsg::AnswerFollowed { moment: to }.into(),
+        )
     });
     marks.collect()
 }

@@ -20,8 +20,10 @@ pub fn paper(model: &Model, drawings: Drawings) -> Option<String> {
         return None;
     }
     let run = model.run()?;
-    let summary =
-        &run.named(model.telling.summary(&run.scenario.story.summary), model.settings.lang);
+    let summary = &match model.telling.tag() {
+        Some(tag) => run.named(tag, model.settings.lang),
+        None => run.named_summary(&run.scenario.story, model.settings.lang),
+    };
     let title = escaped(&title(model, run));
     let mut html = format!("<h1>{title}</h1><p>{}</p>", escaped(summary));
     for side in &model.runs {
@@ -87,7 +89,7 @@ fn notes(model: &Model, run: &Run) -> String {
     let notes = model.telling.notes().iter().enumerate().map(|(index, note)| {
         let class = if model.story.note == Some(index) { " class=\"here\"" } else { "" };
         let time = sentences::ms_whole(note.moment.time);
-        let text = escaped(&run.named(&note.text, model.settings.lang));
+        let text = escaped(&run.named_note(note, model.settings.lang));
         format!("<tr{class}><th>{time}</th><td>{text}</td></tr>")
     });
     format!("<table>{}</table>", notes.collect::<String>())

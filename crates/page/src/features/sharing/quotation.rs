@@ -21,7 +21,11 @@ pub fn quotation(model: &Model, link: &str) -> Option<String> {
     }
     let result = match summary(model) {
         Some(own) => {
-            paragraphs.push(format!("> **{}** {}", AUTHORS_ANSWER.get(lang), words(&own)));
+            paragraphs.push(format!(
+                "> **{}** {}",
+                AUTHORS_ANSWER.get(lang),
+                escaped(own.get(lang))
+            ));
             format!("> **{}** {}", SIMULATED_RESULT.get(lang), words(&lead.result))
         }
         None => format!("> **{}**", words(&lead.result)),

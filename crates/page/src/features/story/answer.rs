@@ -3,7 +3,6 @@
 use splitbrain_base::lang::LocalizedText;
 use splitbrain_narration::story::subject::has_story_of_gallery;
 use splitbrain_presentation::player::Moment;
-use splitbrain_scenario::annotation::is_annotation;
 use splitbrain_scenario::prediction::is_question;
 use splitbrain_scenario::scenario::Scenario;
 use splitbrain_sim::time::Time;
@@ -121,7 +120,7 @@ pub fn follow(model: &mut Model) {
             show_at(model, if has_moment { at } else { answer.violation.unwrap_or(end) });
             model.notices.announcement = model
                 .run()
-                .map(|run| run.named(&answer.note.text, model.settings.lang))
+                .map(|run| run.named_note(&answer.note, model.settings.lang))
                 .unwrap_or_default();
         }
         _ => model.story.answer_stage = AnswerStage::Away,
@@ -141,7 +140,7 @@ pub fn show_at(model: &mut Model, moment: Moment) {
 pub fn summary(model: &Model) -> Option<LocalizedText> {
     let summary = match &model.sharing {
         Some(sharing) if sharing.is_typing => LocalizedText::same(sharing.heading.answer.trim()),
-        _ => model.run()?.edited().story.summary.clone(),
+        _ => model.run()?.edited().story.users_answer()?.clone(),
     };
-    (!summary.is_empty() && is_annotation(&summary)).then_some(summary)
+    (!summary.is_empty()).then_some(summary)
 }

@@ -107,7 +107,7 @@ fn words_of_lead(
     match (summary, answer) {
         (Some(summary), _) => html! {
             <>
-                <p class="result">{ words(summary) }{ gap }</p>
+                <p class="result">{ with_values(context, summary.get(ui.lang)) }{ gap }</p>
                 <p class="simulated">
                     <b>{ ui.t(SIMULATED_RESULT) }</b>{ gap }
                     { answer.map(|answer| context.named(&answer.lead.result)) }

@@ -30,7 +30,9 @@ pub fn above(context: &RenderContext) -> Html {
                 <small class="question">{ ui.t(words::SAME_RUN) }</small>
             }
             if let Some(question) = model.question_before() {
-                <small class="question">{ context.named(&question.text) }</small>
+                <small class="question">
+                    { context.run.named_note(question, context.ui.lang) }
+                </small>
             }
         </>
     }
@@ -94,7 +96,11 @@ pub fn ended(context: &RenderContext) -> Html {
         return course::ended(context, lesson);
     }
 
-    let question = context.named(&run.scenario.story.try_this);
+    let question = run.named_text(
+        &run.scenario.story.try_this,
+        run.scenario.story.summary_author,
+        context.ui.lang,
+    );
     let is_open = model.telling.facts().is_experiment_open
         && model.telling.told.narration.violation.is_none();
     let is_changed = model.telling.is_changed();

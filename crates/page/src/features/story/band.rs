@@ -146,9 +146,12 @@ fn words_of_band(context: &RenderContext) -> Html {
 
 /// What is said before the first note: the summary, or else the title.
 fn opening(context: &RenderContext) -> String {
-    let story = &context.run.scenario.story;
-    let by_author = if story.summary.is_empty() { &story.title } else { &story.summary };
-    context.named(context.model.telling.summary(by_author))
+    let (story, lang) = (&context.run.scenario.story, context.ui.lang);
+    match context.model.telling.tag() {
+        Some(tag) => context.named(tag),
+        None if story.summary.is_empty() => story.title.get(lang).to_string(),
+        None => context.run.named_summary(story, lang),
+    }
 }
 
 /// Draws a user's opening above a generated note at the very start, which would hide it.

@@ -19,7 +19,7 @@ pub fn shows_answer(model: &Model) -> bool {
 
     // A note may be shown on the way to its moment.
     let note = model.shown_note();
-    let is_told = note.is_some_and(|note| note.by_author && note.moment.time > asked_at);
+    let is_told = note.is_some_and(|note| note.has_author() && note.moment.time > asked_at);
     let reached = note.map_or(run.playhead, |note| note.moment.max(run.playhead));
     let is_played = model.telling.cues.giveaway.is_some_and(|event| event < reached.applied);
 

@@ -177,7 +177,7 @@ fn announce_note(model: &mut Model, at: Moment) {
         || story.is_at_answer()
         || model.place != Place::Run;
     if !is_heard && let Some((run, note)) = model.run().zip(model.note_now()) {
-        model.notices.announcement = format!("{} ms. {}", at.time, run.named(&note.text, lang));
+        model.notices.announcement = format!("{} ms. {}", at.time, run.named_note(note, lang));
     }
 }
 

@@ -50,6 +50,10 @@ pub fn note_list(context: &RenderContext) -> Html {
             Some(index) => (StoryMsg::NotePicked { index }, note == story.note && !is_broken),
             None => (StoryMsg::ReasonShown { step: None }, is_broken),
         };
+        let words = match note {
+            Some(index) => context.run.named_note(&model.telling.notes()[index], ui.lang),
+            None => context.named(text),
+        };
         let class = classes!(is_now.then_some("here"), note.is_none().then_some("breaks"));
         html! {
             <li key={note.unwrap_or(usize::MAX)} {class}>
@@ -58,7 +62,7 @@ pub fn note_list(context: &RenderContext) -> Html {
                     onclick={ui.on_click(Msg::Story(msg))}
                 >
                     <span class="at mono">{ ms_whole(time) }</span>
-                    <span>{ context.named(text) }</span>
+                    <span>{ words }</span>
                 </button>
             </li>
         }

@@ -42,7 +42,7 @@ fn is_at_note(model: &Model) -> bool {
 /// The messages that a generated note names, if playback has stopped at it; else none.
 fn named_by_generated_note(model: &Model, side: usize) -> &[MessageView] {
     let story = &model.story;
-    let is_generated = model.shown_note().is_some_and(|note| !note.by_author);
+    let is_generated = model.shown_note().is_some_and(|note| !note.has_author());
     let is_in_band = story.pointed.is_none() && !model.shows_violation_band();
     let is_stop = side == model.side && is_at_note(model) && is_generated && is_in_band;
     if is_stop { &model.telling.lit.messages } else { &[] }

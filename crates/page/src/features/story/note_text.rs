@@ -25,13 +25,13 @@ const LEAD_WORDS_MAX: usize = 6;
 
 /// A note with its first sentence in bold, if that sums it up.
 pub fn with_lead(context: &RenderContext, note: &Note) -> Html {
-    let text = &context.named(&note.text);
+    let text = &context.run.named_note(note, context.ui.lang);
     let en = &note.text.en;
     let lead = 0..lead_length(text);
     let rest = lead_length(text)..text.len();
     let words = en[..lead_length(en)].split_whitespace().count();
     let is_heading = !rest.is_empty() && (1..=LEAD_WORDS_MAX).contains(&words);
-    if note.by_author && !is_heading {
+    if note.has_author() && !is_heading {
         return marked(context, text);
     }
     let [lead, rest] = [lead, rest].map(|bytes| marked_part(context, text, bytes));

@@ -1,5 +1,6 @@
 //! The choices of a question, and the words around them.
 
+use splitbrain_base::lang::LocalizedText;
 use splitbrain_base::{text, words};
 use splitbrain_narration::story::cues::Asked;
 use yew::prelude::*;
@@ -33,7 +34,7 @@ pub fn choices(context: &RenderContext) -> Html {
                 aria-keyshortcuts={(index + 1).to_string()}
                 onclick={ui.on_click(StoryMsg::ChoicePicked { choice: index })}
             >
-                { context.named(&choice.label) }
+                { named(context, asked, &choice.label) }
             </button>
         });
     }
@@ -50,7 +51,7 @@ pub fn choices(context: &RenderContext) -> Html {
 /// The words of the band at a prediction: its question, or what is said of the reader's pick.
 pub fn question(context: &RenderContext, asked: &Asked) -> Html {
     let RenderContext { ui, model, .. } = *context;
-    let question = model.note_now().map(|note| context.named(&note.text)).unwrap_or_default();
+    let question = model.note_now().map_or_default(|note| context.run.named_note(note, ui.lang));
     let Some(pick) = picked(model, asked.note) else {
         return html! {
             <p data-scroll="y">
@@ -69,7 +70,7 @@ pub fn question(context: &RenderContext, asked: &Asked) -> Html {
             <strong class={if choice.is_right { "is-right" } else { "is-wrong" }}>
                 { context.named(&choice.verdict()) }
             </strong>
-            { " " }{ marked(context, &context.named(&choice.reason)) }
+            { " " }{ marked(context, &named(context, asked, &choice.reason)) }
         </p>
     }
 }
@@ -83,7 +84,12 @@ pub fn answer(context: &RenderContext) -> Option<Html> {
         if model.playback.is_unattended { model.telling.prediction_of(shown) } else { None };
     let asked = passed.or_else(|| model.telling.prediction_of(shown.checked_sub(1)?))?;
 
-    let label = context.named(&asked.prediction.right()?.label);
+    let label = named(context, asked, &asked.prediction.right()?.label);
     let text = text!(ui.lang, "Answer: {label}.", "答案：{label}。");
     Some(html! { <small class="question">{ text }</small> })
+}
+
+/// A text of one of the choices as it is read.
+fn named(context: &RenderContext, asked: &Asked, text: &LocalizedText) -> String {
+    context.run.named_text(text, asked.author, context.ui.lang)
 }

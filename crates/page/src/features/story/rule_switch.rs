@@ -14,13 +14,13 @@ pub fn offered(model: &Model) -> Option<(RuleSwitch, u32)> {
     let highlight = if model.shows_answer() {
         // A lesson has a next step of its own.
         if model.telling.told.explanation.as_ref()?.point.is_some()
-            || model.telling.answer()?.note.by_author
+            || model.telling.answer()?.note.has_author()
         {
             return None;
         }
         model.key_step()?
     } else {
-        let note = model.note_now().filter(|note| !note.by_author)?;
+        let note = model.note_now().filter(|note| !note.has_author())?;
         let latest = model.telling.told.highlights.until(note.moment.applied).iter().rev();
         latest.take_while(|it| it.moment() == note.moment).find(|it| refusal_of(it).is_some())?
     };

@@ -332,7 +332,7 @@ pub fn time_after(model: &Model, passed_ms: f64) -> Option<Time> {
 /// next stop at most, and not into the scene of a note that leads it.
 fn time_during_note(model: &Model, passed_ms: f64) -> Option<Time> {
     let story = &model.story;
-    let is_generated = model.note_now().is_some_and(|note| !note.by_author);
+    let is_generated = model.note_now().is_some_and(|note| !note.has_author());
     let waits = story.pointed.is_some() || model.reduced_motion();
     if !is_generated || waits {
         return None;
@@ -430,16 +430,19 @@ fn read(model: &mut Model, index: usize, moment: Moment) {
     model.story.pointed = None;
     let Some(run) = model.run() else { return };
     let Some(note) = model.telling.notes().get(index) else { return };
-    let text = &run.named(&note.text, model.settings.lang);
+    let text = &run.named_note(note, model.settings.lang);
     let total_ms = 1_000.0 * reading::seconds(text, &run.cluster);
-    let is_written = note.by_author;
+    let is_written = note.has_author();
     let total_ms = if is_written { total_ms } else { total_ms.max(NOTE_MS_MIN) };
     let count = model.telling.notes().len();
     let lang = model.settings.lang;
     let mut announcement = format!("{}. {text}", reading::position(index, count, lang));
     let choices = model.telling.prediction_of(index).map_or(&[][..], |it| &it.prediction.choices);
     for (number, choice) in (1..).zip(choices) {
-        announcement += &format!(" {number}: {}.", run.named(&choice.label, lang));
+        announcement += &format!(
+            " {number}: {}.",
+            run.named_text(&choice.label, note.author.unwrap_or_default(), lang)
+        );
     }
     model.notices.announcement = announcement;
 
@@ -546,7 +549,8 @@ fn show_note(model: &mut Model, index: usize) {
 
 /// Shows the note with this index among the author's.
 pub(crate) fn show_written_note(model: &mut Model, index: usize) {
-    let mut written = model.telling.notes().iter().enumerate().filter(|(_, note)| note.by_author);
+    let mut written =
+        model.telling.notes().iter().enumerate().filter(|(_, note)| note.has_author());
     if let Some((place, _)) = written.nth(index) {
         show_note(model, place);
     }
@@ -593,7 +597,7 @@ fn read_here(model: &mut Model) {
     let violation =
         model.telling.told.narration.violation.as_ref().map(|violation| violation.moment);
     let note =
-        model.telling.notes().iter().rposition(|note| is_here(note.moment) && !note.by_author);
+        model.telling.notes().iter().rposition(|note| is_here(note.moment) && !note.has_author());
     match (violation.filter(|moment| is_here(*moment)), note) {
         (Some(moment), _) => show_violation(model, moment),
         (None, Some(index)) => read(model, index, at),

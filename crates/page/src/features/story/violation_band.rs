@@ -35,7 +35,7 @@ fn broken(context: &RenderContext, violation: &ViolationStory) -> Html {
     let RenderContext { ui, model, .. } = *context;
     let story = &model.story;
 
-    let is_here = |note: &&Note| note.by_author && note.moment == violation.moment;
+    let is_here = |note: &&Note| note.has_author() && note.moment == violation.moment;
     let is_ending =
         model.is_at_ending() && !story.waits_at_notes && model.telling.answer().is_none();
     let ending = if is_ending { model.note_now() } else { None };

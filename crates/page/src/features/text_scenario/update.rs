@@ -293,7 +293,7 @@ fn with_true_notes(model: &Model, whole: ValidScenario) -> ValidScenario {
     let mut scenario = whole.to_scenario();
     scenario.story = valid_part(model, &whole.story);
     if model.telling.is_changed() && has_story_of_gallery(&whole) {
-        scenario.story.summary = LocalizedText::default();
+        scenario.story.clear_summary();
     }
     catalog::validate(scenario).unwrap_or(whole)
 }

@@ -4,7 +4,7 @@ use std::rc::Rc;
 
 use splitbrain_base::lang::{Lang, LocalizedText};
 use splitbrain_narration::story::explanation::EXPLAIN;
-use splitbrain_scenario::scenario::StoryNote;
+use splitbrain_scenario::scenario::{Author, StoryNote};
 use splitbrain_scenario_testkit::runs;
 use splitbrain_sim::time::Time;
 
@@ -136,12 +136,12 @@ fn notes_end_at_the_first_event_that_differs() {
     assert!(model.playback.is_playing(), "the changed run plays by itself");
     let difference = model.telling.told.narration.difference.expect("another run");
     let told = model.telling.notes().to_vec();
-    let by_author = told.iter().take_while(|note| note.by_author).count();
+    let by_author = told.iter().take_while(|note| note.has_author()).count();
     assert!(by_author > 0 && by_author < notes.len() && told.len() > by_author);
     assert_eq!(told[..by_author], notes[..by_author]);
     let (answer, own) = told[by_author..].split_last().expect("notes of its own");
-    assert!(own.iter().all(|note| !note.by_author && note.moment.applied > difference));
-    assert!(answer.by_author && answer.text.en.contains("now “green” is chosen too"));
+    assert!(own.iter().all(|note| !note.has_author() && note.moment.applied > difference));
+    assert!(answer.has_author() && answer.text.en.contains("now “green” is chosen too"));
     let place = model.story.note.expect("a note before the runs part");
     assert_eq!(place, by_author - 1, "from the last note before the runs part");
     update(&mut model, Msg::Edit(EditMsg::OriginalRestored));
@@ -313,7 +313,7 @@ fn the_words_of_a_users_note_select_its_messages() {
     let drawn = |text: &str| {
         let mut scenario = runs::open("paxos.first");
         let note = &mut scenario.story.notes[2];
-        *note = StoryNote::new(note.at, LocalizedText::same(text));
+        *note = StoryNote::new(note.at, LocalizedText::same(text), Author::Annotator);
         let mut model = opened("paxos.first");
         open_fresh(&mut model, runs::valid(&scenario), None);
         update(&mut model, Msg::Story(super::WAITING));

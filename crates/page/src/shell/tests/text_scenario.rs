@@ -190,7 +190,7 @@ fn addresses_of_version_0_5_open_with_what_was_written_and_their_display_options
             "address": stored["address"],
             "hash": format!("{:016x}", model.trace_hash()),
             "title": own(&story.title),
-            "summary": own(model.telling.summary(&story.summary)),
+            "summary": own(model.telling.tag().unwrap_or(&story.summary)),
             "notes": Vec::from_iter(written.map(|note| (note.at.us(), &note.text.en))),
             "axis": model.asked_axis().map(|axis| axis.key()),
             "start_us": stored["start_us"].as_u64().map(|_| run.playhead.time.us()),

@@ -7,7 +7,7 @@ use splitbrain_narration::story::subject::{has_story_of, has_story_of_gallery};
 use splitbrain_scenario::annotation::{is_annotated, is_written};
 use splitbrain_scenario::note_marks::origin_of;
 use splitbrain_scenario::prediction::is_question;
-use splitbrain_scenario::scenario::{Scenario, Story, StoryNote};
+use splitbrain_scenario::scenario::{Author, Scenario, Story, StoryNote};
 use splitbrain_sim::time::Time;
 
 use crate::features::edits::apply::{Edit, apply_edit};
@@ -73,8 +73,9 @@ pub fn save_heading(model: &mut Model) -> Vec<Cmd> {
     }
 
     // The notes that an edit has made false must not become true of the new run.
-    let (title, summary) = (LocalizedText::same(typed.question), LocalizedText::same(typed.answer));
-    let story = Story { title, summary, notes: true_notes(model), ..old };
+    let title = LocalizedText::same(typed.question);
+    let mut story = Story { title, notes: true_notes(model), ..old };
+    story.set_summary(LocalizedText::same(typed.answer), Author::Annotator);
     let (steps, dialog) = (model.edits.undo.len(), model.dialog.take());
     let edited = edit_story(model, |it| *it = story);
     model.dialog = dialog;
@@ -143,8 +144,7 @@ fn finish(model: &mut Model) -> Edited {
     let text = text.trim();
     let mut place = None;
     if !text.is_empty() {
-        let mut known = old.as_ref().map(|old| old.text.clone()).unwrap_or_default();
-        set(&mut known, text, model.settings.lang);
+        let (known, author) = reworded(old.as_ref(), text, model.settings.lang);
         // A new or moved note goes after all notes of the same event; an edited one keeps its
         // place.
         let stays = old.as_ref().is_some_and(|old| old.at == at);
@@ -155,7 +155,7 @@ fn finish(model: &mut Model) -> Edited {
         let last = last.min(notes.len());
         at = at.max(last.checked_sub(1).map_or(Time::ZERO, |last| notes[last].at));
         let before = if stays { old.and_then(|old| old.before) } else { None };
-        notes.insert(last, StoryNote { before, ..StoryNote::new(at, known) });
+        notes.insert(last, StoryNote { before, ..StoryNote::new(at, known, author) });
         place = Some(last);
     }
 
@@ -214,18 +214,18 @@ fn annotate(model: &mut Model, notes: Vec<StoryNote>) -> Edited {
         story.notes = notes;
         // The summary of the gallery tells of another run.
         if entry.is_some_and(|entry| (entry.make)().story.summary == story.summary) {
-            story.summary = LocalizedText::default();
+            story.clear_summary();
         }
         story.try_this = LocalizedText::default();
         let in_one_language = |text: &LocalizedText| LocalizedText::same(text.get(lang));
         story.title = in_one_language(&story.title);
-        story.summary = in_one_language(&story.summary);
+        story.set_summary(in_one_language(&story.summary), Author::Annotator);
         for note in &mut story.notes {
             let (before, prediction) = (note.before, note.prediction.take());
             *note = StoryNote {
                 before,
                 prediction,
-                ..StoryNote::new(note.at, in_one_language(&note.text))
+                ..StoryNote::new(note.at, in_one_language(&note.text), Author::Annotator)
             };
         }
     });
@@ -244,13 +244,13 @@ fn true_notes(model: &Model) -> Vec<StoryNote> {
         // This run may not show the answers of the predictions.
         notes.iter_mut().for_each(|note| note.prediction = None);
         // An author's time is a little after its event, where this run may have others.
-        let told = model.telling.notes().iter().filter(|note| note.by_author);
+        let told = model.telling.notes().iter().filter(|note| note.has_author());
         for (note, told) in notes.iter_mut().zip(told) {
             if note.before.is_none() {
                 note.at = told.moment.time;
             }
         }
-        notes.retain(|note| is_written(&note.text, story));
+        notes.retain(|note| is_written(note.author, story));
     }
     notes
 }
@@ -263,7 +263,7 @@ pub fn valid_part(model: &Model, story: &Story) -> Story {
         return story;
     }
 
-    let told = model.telling.notes().iter().filter(|note| note.by_author);
+    let told = model.telling.notes().iter().filter(|note| note.has_author());
     let valid = told.zip(&story.notes).take_while(|(told, note)| told.text == note.text).count();
     story.notes.truncate(valid);
     match story.notes.last_mut() {
@@ -273,15 +273,14 @@ pub fn valid_part(model: &Model, story: &Story) -> Story {
     story
 }
 
-/// Sets the text of one language. The other one no longer says the same, so it is dropped.
-fn set(known: &mut LocalizedText, text: &str, lang: Lang) {
-    if known.get(lang) == text {
-        return;
+/// The text and the author of a note that now says `text` in one language. If that is new, the
+/// other language no longer says the same, and is dropped.
+fn reworded(old: Option<&StoryNote>, text: &str, lang: Lang) -> (LocalizedText, Author) {
+    match (old, lang) {
+        (Some(old), _) if old.text.get(lang) == text => (old.text.clone(), old.author),
+        (_, Lang::En) => (LocalizedText::new(text, ""), Author::Storyteller),
+        (_, Lang::Zh) => (LocalizedText::new("", text), Author::Storyteller),
     }
-    *known = match lang {
-        Lang::En => LocalizedText::new(text, ""),
-        Lang::Zh => LocalizedText::new("", text),
-    };
 }
 
 /// Returns the user's own story without the notes whose events no longer happen, which readers of a
