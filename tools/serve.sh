@@ -1,6 +1,7 @@
 #!/usr/bin/env bash
 # Serves the page at home, opens it, and rebuilds it when a source changes; with --dev it loads itself
-# again, too. PORT chooses another port. What the first page doesn't need follows in the background.
+# again, too, and --no-tools after that leaves the tools out. PORT chooses another port. What the first
+# page doesn't need follows in the background.
 . "$(dirname "$0")/env.sh"
 
 desktop() {
@@ -18,6 +19,8 @@ else
     page=target/dist-serve profile=serve
     options=(--dist "$page" --release --minify=false)
 fi
+features=
+if [ "${2:-}" = --no-tools ]; then features=--no-default-features; fi
 if desktop; then options+=(--open); fi
 
 # Bash ignores a Ctrl+C that comes just as a command is ending by itself.
@@ -26,7 +29,7 @@ trap 'trap - INT; kill -INT $$' INT
 tools/install.sh web_target
 say "building the page: some minutes the first time, seconds after a change"
 # This builds the program as Trunk will, and Trunk reports its errors again. The tools fill the gaps.
-in_background cargo build --quiet --target "$WASM_TARGET" --profile $profile -p splitbrain-page
+in_background cargo build --quiet --target "$WASM_TARGET" --profile $profile -p splitbrain-web $features
 nice tools/install.sh trunk wasm_bindgen
 wait
 
@@ -34,5 +37,5 @@ export SPLITBRAIN_DEFERRED=$ROOT/$page.deferred
 mkdir -p "$page"
 rm -f "$page/index.html"
 touch "$SPLITBRAIN_DEFERRED"
-in_background tools/serve/rest.sh "$page" $$
-exec trunk serve --port "${PORT:-8080}" --cargo-profile $profile "${options[@]}"
+if [ -z "$features" ]; then in_background tools/serve/rest.sh "$page" $$; fi
+exec trunk serve --port "${PORT:-8080}" --cargo-profile $profile $features "${options[@]}"

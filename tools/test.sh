@@ -25,7 +25,7 @@ step_format() {
 # Clippy yields to the page's libraries. The rest of that build can't use a second core, which the
 # later steps then fill.
 step_clippy() {
-    local clippy=(nice cargo clippy --locked --workspace --features splitbrain-page/browser)
+    local clippy=(nice cargo clippy --locked --workspace --features splitbrain-web/browser)
     tools/install.sh checkers
     "${clippy[@]}" --all-targets -- -D warnings
     # The root package without `cli`. With a test, the other crates keep their features and are done.

@@ -131,7 +131,7 @@ fn stdout(command: &mut Command) -> String {
 #[test]
 fn the_visualizer_depends_on_no_extra() {
     let is_above_visualizer = |folder: &Path| {
-        let above = ["crates/extras", "crates/page", "crates/testing"];
+        let above = ["crates/extras", "crates/web", "crates/testing"];
         folder == Path::new(ROOT) || above.iter().any(|it| folder.starts_with(repo_path(it)))
     };
 
@@ -149,7 +149,9 @@ fn the_visualizer_depends_on_no_extra() {
         }
         checked.push(package["name"].clone());
     }
-    assert!(checked.contains(&"splitbrain-render".into()), "{checked:?}");
+    for name in ["splitbrain-page", "splitbrain-render"] {
+        assert!(checked.contains(&name.into()), "{checked:?}");
+    }
 }
 
 mod thorough {

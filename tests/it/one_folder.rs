@@ -35,7 +35,7 @@ const EXCEPTIONS: &[(&str, &str)] = &[
     ("crates/page/src/features/gallery/incidents.rs", "backup dynamo"),
     ("crates/page/src/features/gallery/start.rs", "raft"),
     ("crates/page/src/features/gallery/top.rs", "paxos"),
-    ("crates/page/src/tools/imported_history/page.rs", "register"),
+    ("crates/extras/screens/src/imported_history/page.rs", "register"),
     ("crates/page/src/features/open.rs", "paxos"),
     ("crates/scenario/src/link/error.rs", "paxos"),
     ("crates/search/data/not_covered.txt", "backup dynamo multipaxos paxos pbft raft ring vr"),

@@ -21,7 +21,7 @@ const NOT_FOR_PROTOCOLS: &[&str] = &[
 ];
 
 /// From the lowest.
-const PAGE_LAYERS: [&[&str]; 4] = [&["state"], &["ui"], &["features", "tools"], &["shell"]];
+const PAGE_LAYERS: [&[&str]; 4] = [&["state"], &["ui", "tool"], &["features"], &["shell"]];
 
 /// The files that may look into a text.
 const READ_TEXTS: [&str; 9] = [

@@ -28,7 +28,7 @@ function workspace(t, changes = {}) {
       "tools/lib/renderer.sh": '#!/bin/sh\nmkdir -p "$(dirname "$2")" && echo renderer > "$2"\n',
       "tools/package/offline.mjs": "#!/bin/sh\nmkdir -p offline && cp dist/index.html offline/splitbrain.html\n",
     }),
-    ...crate("in/page", "splitbrain-page", `workspace = "../repo"\n${uses(`target.'cfg(target_arch = "wasm32")'.dependencies`, "web", "bare")}`),
+    ...crate("in/page", "splitbrain-web", `workspace = "../repo"\n${uses(`target.'cfg(target_arch = "wasm32")'.dependencies`, "web", "bare")}`),
     ...crate("in/worker", "splitbrain-code-worker", 'workspace = "../repo"'),
     ...crate("outside/web", "web", 'license = "Zlib"', { "LICENSES/Zlib.txt": "Terms of web --> all", "NOTICE": "Notice of web" }),
     ...crate("outside/bare", "bare", 'license = "MIT"\nauthors = ["Zoë"]'),
@@ -82,7 +82,7 @@ test("every package has the notice and the licences of what is linked into it", 
       assert.ok(text.includes(words), `${name} lacks: ${words}`);
     }
     assert.equal(text.includes("Terms of cli"), name === "native", name);
-    assert.doesNotMatch(text, /Terms of tester|splitbrain-page/, name);
+    assert.doesNotMatch(text, /Terms of tester|splitbrain-web/, name);
   }
   assert.equal(single.replace(/<!--.*?-->/s, "").trim(), "<p>The page");
 });

@@ -11,7 +11,7 @@ tools/install.sh web_target
 say "building the renderer"
 # Naming the page gives the crates the features that they have there.
 build=(cargo build --quiet --locked --target "$WASM_TARGET" --profile "$profile"
-    -p splitbrain-page -p splitbrain-renderer --bin renderer)
+    -p splitbrain-web -p splitbrain-renderer --bin renderer)
 built=$(target_dir)/$WASM_TARGET/$profile/renderer.wasm
 mkdir -p "$(dirname "$2")"
 if [ "$profile" = page ]; then
@@ -19,7 +19,7 @@ if [ "$profile" = page ]; then
     with_small_std
     # The page has a cdylib among its dependencies, for which std needs object code beside its bitcode.
     # Without the page's program, Cargo would build another std, and every crate again.
-    "${build[@]}" --bin page --features splitbrain-page/split
+    "${build[@]}" --bin page --features splitbrain-web/split
     tools/lib/link-renderer.mjs "$built" "$2"
 else
     "${build[@]}"

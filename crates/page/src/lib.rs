@@ -8,9 +8,8 @@
 //! There are four layers, listed from the lowest. No layer imports from a higher one.
 //!
 //! - [`state`] has the model, the messages and the commands.
-//! - [`ui`] has what all views share.
-//! - [`features`] has the update, views and texts of each feature of the visualizer. [`tools`],
-//!   in the same layer, has the screens of the tools.
+//! - [`ui`] has what all views share. [`tool`], in the same layer, has the trait of the tools.
+//! - [`features`] has the update, views and texts of each feature of the visualizer.
 //! - [`shell`] routes messages to the features, lays out the page and calls the browser.
 //!
 //! Start reading at [`state::model::Model`], then follow a message through [`shell::router`].
@@ -18,5 +17,5 @@
 pub mod features;
 pub mod shell;
 pub mod state;
-pub mod tools;
+pub mod tool;
 pub mod ui;

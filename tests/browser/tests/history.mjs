@@ -5,7 +5,7 @@ import { axe, button, noOverflow } from "../acts.mjs";
 import { BASE } from "../server.mjs";
 
 const example = (name) =>
-  readFileSync(new URL(`../../../crates/page/src/tools/imported_history/examples/${name}`, import.meta.url), "utf8");
+  readFileSync(new URL(`../../../crates/extras/screens/src/imported_history/examples/${name}`, import.meta.url), "utf8");
 
 /** Drops a file, or pastes the text where there is no name. */
 export function hand(tab, text, name) {

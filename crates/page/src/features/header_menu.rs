@@ -54,7 +54,7 @@ fn entry(ui: &UiContext, label: StaticText, msg: impl Into<Msg>) -> Entry {
 /// The other modes, on a phone, whose header has no room for their switch.
 fn modes(ui: &UiContext, model: &Model) -> Vec<Entry> {
     let is_simulated = model.place == Place::Run && model.run().is_some() && !model.is_imported();
-    let has_modes = is_simulated || model.place == Place::Experiment;
+    let has_modes = is_simulated || matches!(model.place, Place::Tool(tool) if tool.mode.is_some());
     if !has_modes || model.settings.layout != Layout::Narrow {
         return Vec::new();
     }

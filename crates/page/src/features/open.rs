@@ -11,6 +11,9 @@ use splitbrain_presentation::dyn_protocol::DynProtocol;
 use splitbrain_presentation::playback::deferred::Deferred;
 use splitbrain_presentation::player::{LocalizedText, Moment, Player};
 use splitbrain_presentation::text::writer_names::named_cluster;
+
+use crate::state::tools::States;
+
 pub use splitbrain_render::destination::{GALLERY, MODEL_CHECK};
 use splitbrain_render::display::Start;
 use splitbrain_scenario::link::Provenance;
@@ -220,9 +223,7 @@ pub fn reset_session(model: &mut Model, made: Option<Provenance>) -> Vec<Cmd> {
         _ if model.has_ring() => TimelineView::Comparison,
         _ => TimelineView::Log,
     };
-    // A test has no notes, so its events come first.
-    let tab = if model.has_test() { Tab::Events } else { Tab::State };
-    model.panels = PanelState { tab, timeline_view, ..PanelState::default() };
+    model.panels = PanelState { tab: Tab::State, timeline_view, ..PanelState::default() };
     model.side = 0;
 
     let opened = model.run().and_then(|run| run.whole.clone());
@@ -263,7 +264,6 @@ pub fn show_sides(model: &mut Model, scenario: &ValidScenario, sides: Vec<Played
     let time = time.min(scenario.until);
     let is_original = is_original(scenario);
     let runs = sides.into_iter().map(|side| start(scenario, is_original, side, time)).collect();
-    model.imported_trace = None;
     show_runs(model, runs, time);
 }
 
@@ -277,7 +277,7 @@ pub fn show_runs(model: &mut Model, runs: Vec<Run>, time: Time) {
     model.dialog = None;
     model.playback.frame_ms = None;
     model.provenance = None;
-    model.explorer.forget_results();
+    model.run_states = States::default();
     model.playback.seek_target = Some(time);
     model.runs = runs;
     model.telling = Telling::default();

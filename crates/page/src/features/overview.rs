@@ -43,7 +43,7 @@ pub fn card(context: &RenderContext) -> Html {
         return Html::default();
     }
     // A real program's log does not say which request an entry is for.
-    if context.derived.logs.logs.is_some() && !model.has_test() {
+    if context.derived.logs.logs.is_some() && run.whole.is_some() {
         return context.loaded.logs.map(|views| (views.attempts)(context)).unwrap_or_default();
     }
     let props = OverviewProps {

@@ -4,7 +4,6 @@ use std::ops::Range;
 use std::rc::Rc;
 
 use splitbrain_draw::cluster::{self, ClusterProps};
-use splitbrain_draw::memo::memo;
 use splitbrain_draw::scrubber::{self, ScrubberProps};
 use splitbrain_draw::spacetime::editing::{DrawEditing, Editing};
 use splitbrain_draw::spacetime::held_layer::HeldLayer;
@@ -30,7 +29,8 @@ use crate::state::model::{Model, Place, Run};
 use crate::state::options::Layer;
 use crate::state::selection::{Selection, Tool};
 use crate::state::settings::Layout;
-use crate::tools::explorer::violation_shares::violation_shares;
+use crate::tool::checker::CheckerPart;
+use crate::tool::toolbox::checker;
 use crate::ui::context::RenderContext;
 use crate::ui::derived::timeline::Drawn;
 use crate::ui::strings;
@@ -101,7 +101,8 @@ fn graph(context: &RenderContext, picture: &Rc<Picture>, told: Option<Vec<u32>>)
     let asked = if context.has_focus() { model.asked_event(run.playhead) } else { None };
     let asked = asked.and_then(|event| player.outline(event)?.node);
 
-    let is_cutting = model.selection.tool == Tool::Cut && (ui.editable || model.has_test());
+    let is_cutting =
+        model.selection.tool == Tool::Cut && (ui.editable || model.has_faults_of_tool());
     let (arrangement, size) = if model.place == Place::Start {
         (Arrangement::Facing, demo::picture_size(model))
     } else {
@@ -210,7 +211,7 @@ fn in_proportion(context: &RenderContext, held: Option<HeldLayer>) -> Html {
         until,
         scale: time_scale(model),
         flight_us,
-        first_span_us: model.has_test().then_some(TEST_FLIGHTS_IN_VIEW * flight_us),
+        first_span_us: model.has_faults_of_tool().then_some(TEST_FLIGHTS_IN_VIEW * flight_us),
         hides_future: model.hides_future(),
         named: model.telling.lit.nodes.clone(),
         told: is_at_note.then(|| model.telling.lit.messages.clone()),
@@ -233,7 +234,7 @@ fn in_proportion(context: &RenderContext, held: Option<HeldLayer>) -> Html {
         lanes: lane_layer(context),
         held,
         down: model.layer() == Layer::Full
-            && (model.settings.layout == Layout::Narrow || !model.lists_trace_events()),
+            && (model.settings.layout == Layout::Narrow || !model.lists_events()),
         starts_whole: run.shows_beliefs(),
         id: format!("spacetime-{side}"),
         on_event: callbacks.on_event.clone(),
@@ -321,12 +322,9 @@ fn end_of_events(model: &Model) -> Option<Time> {
     model.finished().then_some(end.max(END_MIN))
 }
 
-pub fn strip(context: &RenderContext) -> Html {
-    if !context.has_focus() {
-        return Html::default();
-    }
-    let Some(strip) = context.model.explorer.strip.clone() else { return Html::default() };
-    memo(violation_shares, (context.run.until(), context.ui.lang, strip))
+fn strip(context: &RenderContext) -> Html {
+    let checker = if context.has_focus() { checker() } else { None };
+    checker.map_or_default(|it| it.view(CheckerPart::Strip, context.ui, context.model))
 }
 
 pub fn scrubber(context: &RenderContext) -> Html {
@@ -348,7 +346,7 @@ pub fn scrubber(context: &RenderContext) -> Html {
             true => Rc::default(),
             false => derived.marks.violation_times.clone(),
         },
-        strip: context.editing(|views| views.strip),
+        strip: strip(context),
         on_seek: callbacks.on_seek.clone(),
         on_faults: opens_faults.then(|| callbacks.on_target.clone()),
     })

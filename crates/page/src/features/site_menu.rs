@@ -9,59 +9,63 @@ use splitbrain_scenario::sandboxes::listed;
 use yew::prelude::*;
 
 use crate::features::gallery::strings::PRACTICE;
+use crate::features::open::MODEL_CHECK;
 use crate::state::editor::OWN;
 use crate::state::edits::EditMsg;
 use crate::state::model::{Dialog, Model, Place};
 use crate::state::msg::Msg;
 use crate::state::sharing::ExportMsg;
 use crate::state::story_index::{Topic, topics_by_group};
+use crate::state::tools::Entrance;
+use crate::tool::toolbox::{self, Entry};
 use crate::ui::context::UiContext;
 use crate::ui::strings::{self, sentences};
 
 words! {
     FILES: "File", "文件";
     SANDBOXES: "Sandboxes", "沙盒";
-    OPEN_TRACE: "Open a trace or a log…", "打开轨迹或日志…";
+    CHECK: "Model-check a protocol", "对协议做模型检查";
     DOCS: "Documentation", "文档";
 }
 
-const TOOLS: [(&str, StaticText); 8] = [
-    ("#write", StaticText::new("Write a scenario", "编写场景")),
-    ("#gallery", StaticText::new("All stories", "全部讲解")),
-    ("#gallery.experiments", StaticText::new("Run experiments", "运行实验")),
-    ("#model-check", StaticText::new("Model-check a protocol", "对协议做模型检查")),
-    ("#own", StaticText::new("Write a protocol", "编写协议")),
-    ("#history", StaticText::new("Check a history", "检查历史记录")),
-    ("#servers", StaticText::new("Hash keys to your servers", "把键哈希到你的服务器")),
-    ("#code", StaticText::new("Test your code", "测试你的代码")),
+const PAGES: [(&str, StaticText); 3] = [
+    ("write", StaticText::new("Write a scenario", "编写场景")),
+    ("gallery", StaticText::new("All stories", "全部讲解")),
+    ("own", StaticText::new("Write a protocol", "编写协议")),
 ];
 
 pub fn menu(ui: &UiContext, model: &Model) -> Html {
-    // An experiment has no single run to save or replace.
-    let is_experiment = model.place == Place::Experiment;
+    // A tool's screen has no single run to save or replace.
+    let has_run = !matches!(model.place, Place::Tool(_));
     let link = |href: String, name: StaticText| {
         html! { <a {href} onclick={ui.on_click(Msg::DialogClosed)}>{ ui.t(name) }</a> }
     };
     let button = |msg: Msg, name: StaticText| {
         html! { <button type="button" onclick={ui.on_click(msg)}>{ ui.t(name) }</button> }
     };
+    let page = |(address, name)| link(format!("#{address}"), name);
+    let tools = toolbox::entries().iter().map(|Entry { info, .. }| match info.entrance {
+        Entrance::Address(address) => page((address, info.label)),
+        Entrance::Dialog => button(Msg::DialogOpened { dialog: Dialog::Tool(info.id) }, info.label),
+    });
     let docs = ui.platform.docs().map(|docs| sentences::chapter(&docs, "index", ui.lang));
     html! {
         <nav class="site-menu" aria-label={ui.t(strings::SITE_MENU)}>
             <h3>{ ui.t(FILES) }</h3>
             <div>
-                if ui.editable && !is_experiment {
+                if ui.editable && has_run {
                     { button(EditMsg::StageEmptied.into(), strings::NEW) }
                 }
                 { button(Msg::FileAsked, strings::OPEN_FILE) }
-                if !is_experiment {
+                if has_run {
                     { button(ExportMsg::SaveAsked.into(), strings::SAVE_FILE) }
                 }
             </div>
             <h3>{ ui.t(strings::TOOLS) }</h3>
             <div>
-                { for TOOLS.map(|(href, name)| link(href.into(), name)) }
-                { button(Msg::DialogOpened { dialog: Dialog::Trace }, OPEN_TRACE) }
+                { for PAGES.map(page) }
+                { toolbox::checker().map(|_| page((MODEL_CHECK, CHECK))) }
+                { for tools }
                 { for docs.map(|href| link(href, DOCS)) }
             </div>
             <h3>{ ui.t(SANDBOXES) }</h3>

@@ -19,11 +19,7 @@ use crate::state::faults::FaultMsg;
 use crate::state::model::{Model, Run};
 use crate::state::msg::Msg;
 use crate::state::options::{Layer, View};
-
-/// The height in CSS pixels of a figure that shows the whole page.
-const WHOLE: u32 = 760;
-/// The height of a figure that asks for the module of a test.
-const TEST_WITHOUT_RUN: u32 = 320;
+use crate::tool::{PAGE_HEIGHT, toolbox};
 
 /// The state of the page when events were last reported.
 #[derive(Default)]
@@ -49,12 +45,7 @@ pub struct HostSnapshot {
 pub type HostEvent = (&'static str, Json);
 
 /// The events that lead from the snapshot `last` to the current model. Updates the snapshot.
-pub fn since(
-    last: &mut HostSnapshot,
-    model: &Model,
-    is_test_waiting: bool,
-    drawings: Drawings,
-) -> Vec<HostEvent> {
+pub fn since(last: &mut HostSnapshot, model: &Model, drawings: Drawings) -> Vec<HostEvent> {
     let mut events = Vec::new();
     let problem = model.notices.problem.as_ref().map(|problem| problem.text.en.clone());
     if let Some(text) = problem.as_ref()
@@ -63,23 +54,19 @@ pub fn since(
         events.push(("error", Json::object(vec![("message", Json::text(text))])));
     }
     last.problem = problem;
-    let height = match (model.experiment(), model.run()) {
-        (Some(experiment), _) => {
-            add_runless_events(last, model, experiment.title.get(model.settings.lang), &mut events);
-            match model.layer() {
-                Layer::Full => WHOLE,
-                Layer::Player | Layer::Diagram => model.experiments.height.unwrap_or(last.height),
-            }
-        }
-        (None, Some(run)) => {
+
+    let height = match (model.run(), toolbox::shown(model)) {
+        (Some(run), _) => {
             add_run_events(last, model, run, &mut events);
             height(last, model, drawings)
         }
-        (None, None) if is_test_waiting => {
-            add_runless_events(last, model, "", &mut events);
-            TEST_WITHOUT_RUN
+        (None, Some(tool)) => {
+            let status = tool.status(model);
+            if status.is_ready {
+                add_runless_events(last, model, status.title.get(model.settings.lang), &mut events);
+            }
+            status.height.unwrap_or(last.height)
         }
-        (None, None) if model.imported_history.is_some() || model.servers.is_some() => WHOLE,
         (None, None) => return events,
     };
     if last.height != height {
@@ -89,8 +76,7 @@ pub fn since(
     events
 }
 
-/// Adds `load` and `ready` for a page without a run. An experiment is ready before it has results,
-/// because it starts only once it is visible. So is a test that waits for its module.
+/// Adds `load` and `ready` for a tool's screen.
 fn add_runless_events(
     last: &mut HostSnapshot,
     model: &Model,
@@ -191,7 +177,7 @@ fn height(last: &mut HostSnapshot, model: &Model, drawings: Drawings) -> u32 {
     let lacks_drawing = model.figure_view() == View::Spacetime && drawings.diagram.is_none();
     let is_final = rest::is_told(model) && !lacks_drawing || model.is_endless();
     match model.layer() {
-        Layer::Full => WHOLE,
+        Layer::Full => PAGE_HEIGHT,
         // The page around a figure is to move only once.
         _ if !is_final => last.height,
         _ if last.measured.replace(key) == Some(key) => last.height,
@@ -202,11 +188,7 @@ fn height(last: &mut HostSnapshot, model: &Model, drawings: Drawings) -> u32 {
 /// The present scenario as the text of a file.
 pub fn scenario_file(model: &Model) -> Result<String, String> {
     let run = model.run().ok_or("nothing is open")?;
-    let whole = run.whole.as_ref().ok_or(if model.has_test() {
-        "a test of a real program is no scenario"
-    } else {
-        "an imported trace is no scenario"
-    })?;
+    let whole = run.whole.as_ref().ok_or("this run is imported, and is no scenario")?;
     let text = file::to_json(whole, model.known_hash(), &catalog::protocols());
     text.map_err(|error| error.to_string())
 }

@@ -12,7 +12,6 @@ use crate::state::comparison::SideMsg;
 use crate::state::drafts::DraftMsg;
 use crate::state::edits::EditMsg;
 use crate::state::faults::FaultMsg;
-use crate::state::imported_history::HistoryMsg;
 use crate::state::lanes::LaneMsg;
 use crate::state::model::{Dialog, Model, Place};
 use crate::state::msg::Msg;
@@ -23,6 +22,7 @@ use crate::state::ring::RingMsg;
 use crate::state::search::SearchMsg;
 use crate::state::selection::{Selection, SelectionMsg, Tool};
 use crate::state::story::{StoryMsg, ViolationStage, WritingMsg};
+use crate::state::tools::ToolInfo;
 
 /// A key that went down.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -76,6 +76,8 @@ pub fn message_for(model: &Model, press: &Press) -> Option<Msg> {
 
     match press.modifier {
         Modifier::None => {}
+        // The run behind another screen is not to change unseen.
+        Modifier::Command if matches!(model.place, Place::Gallery | Place::Tool(_)) => return None,
         Modifier::Command => return undo_key(model, press),
         Modifier::Alt => return None,
     }
@@ -88,11 +90,8 @@ pub fn message_for(model: &Model, press: &Press) -> Option<Msg> {
     }
 
     match model.place {
-        Place::Gallery | Place::Code | Place::Servers => {
-            return (press.key == "?").then_some(Msg::DialogOpened { dialog: Dialog::Help });
-        }
-        Place::History => return history_key(press),
-        Place::Experiment => return dialog_key(press),
+        Place::Gallery => return help_key(press),
+        Place::Tool(tool) => return tool_key(tool, press).or_else(|| help_key(press)),
         Place::Start => return front_page_key(press),
         Place::Run => {}
     }
@@ -194,23 +193,15 @@ fn front_page_key(press: &Press) -> Option<Msg> {
     }
 }
 
-fn dialog_key(press: &Press) -> Option<Msg> {
-    match press.key.as_str() {
-        "s" | "S" => Some(Msg::DialogOpened { dialog: Dialog::Share }),
-        "?" => Some(Msg::DialogOpened { dialog: Dialog::Help }),
-        _ => None,
-    }
+fn help_key(press: &Press) -> Option<Msg> {
+    (press.key == "?").then_some(Msg::DialogOpened { dialog: Dialog::Help })
 }
 
-fn history_key(press: &Press) -> Option<Msg> {
-    let msg = match press.key.as_str() {
-        "j" | "J" => HistoryMsg::BreakStepped { forward: !press.shift },
-        "ArrowDown" => HistoryMsg::KeyStepped { forward: true },
-        "ArrowUp" => HistoryMsg::KeyStepped { forward: false },
-        "Enter" if press.on == Focus::Page => HistoryMsg::OperationEnlarged,
-        _ => return None,
-    };
-    Some(Msg::ImportedHistory(msg))
+/// A key that the shown tool has asked for, unless it has a use at the focus.
+fn tool_key(tool: &ToolInfo, press: &Press) -> Option<Msg> {
+    let key = tool.keys.iter().find(|key| key.eq_ignore_ascii_case(&press.key))?;
+    let is_taken = *key == "Enter" && press.on != Focus::Page;
+    (!is_taken).then_some(Msg::KeyPressed { key, shift: press.shift })
 }
 
 /// At a prediction, the digits pick its choices.
@@ -284,7 +275,8 @@ fn view_key(model: &Model, press: &Press) -> Option<Msg> {
         "j" => Some(Msg::Lane(LaneMsg::BreakSought)),
         "f" => Some(Msg::Story(StoryMsg::PresentationSwitched)),
         "n" if model.editable() => Some(Msg::Writing(WritingMsg::NoteBegun)),
-        "s" | "?" => dialog_key(press),
+        "s" => Some(Msg::DialogOpened { dialog: Dialog::Share }),
+        "?" => help_key(press),
         _ => {
             let digit = key.parse::<u16>().ok().filter(|digit| (1..=9).contains(digit))?;
             let run = model.run()?;
@@ -297,7 +289,7 @@ fn view_key(model: &Model, press: &Press) -> Option<Msg> {
 /// The shortcuts for edits. A fault's key acts on the selected node or message, or picks the
 /// fault's tool if nothing suitable is selected.
 fn edit_key(model: &Model, press: &Press) -> Option<Msg> {
-    if !model.editable() && !model.has_test() {
+    if !model.editable() && !model.has_faults_of_tool() {
         return None;
     }
     let node = model.selection.current.node();

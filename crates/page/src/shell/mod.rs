@@ -6,6 +6,8 @@ pub mod app;
 #[cfg(all(browser, not(test)))]
 pub mod browser;
 pub mod chunks;
+#[cfg(any(test, feature = "headless"))]
+pub mod headless;
 pub mod host_events;
 pub mod input;
 pub mod keyboard;

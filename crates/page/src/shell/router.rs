@@ -6,24 +6,20 @@ use splitbrain_base::chunk::File;
 use crate::features::notices::update::refuse_edit;
 use crate::features::{notices, open, panels, playback, search, settings};
 use crate::shell::chunks::tables::OpenLink;
-use crate::shell::chunks::{
-    ANY_LINK, CODE, DEFERRED, EDITING, EXPERIMENT, EXPLORE, LINKS, SERVERS, TEXT, TRACE_IMPORT,
-    VIEWING, editing, loaded, open_test,
-};
+use crate::shell::chunks::{ANY_LINK, DEFERRED, EDITING, LINKS, TEXT, VIEWING, editing, loaded};
 use crate::state::editor::EditorMsg;
 use crate::state::edits::EditMsg;
-use crate::state::experiments::ExperimentMsg;
-use crate::state::explorer::ExplorerMsg;
 use crate::state::gallery::DemoMsg;
 use crate::state::model::{Dialog, Model, Place};
 use crate::state::msg::{Cmd, Msg, Outcome};
 use crate::state::options::Layer;
 use crate::state::playback::PlaybackMsg;
 use crate::state::ring::{RingMsg, Slider};
-use crate::state::selection::{SelectionMsg, Tool};
-use crate::state::sharing::ExportMsg;
+use crate::state::selection::{self, SelectionMsg};
 use crate::state::story::StoryMsg;
 use crate::state::text_scenario::TextMsg;
+use crate::tool::toolbox::{self, Entry};
+use crate::tool::{Input, Tool};
 
 /// Applies a message and returns the commands for the browser. If the message needs a chunk that
 /// has not loaded, the command is to fetch that and apply the message again.
@@ -36,7 +32,7 @@ pub fn update(model: &mut Model, msg: Msg) -> Vec<Cmd> {
     }
 
     // The front page keeps its tool, and the tool for weights its sliders in Details.
-    let keeps_tool = model.place != Place::Run || model.selection.tool == Tool::Weight;
+    let keeps_tool = model.place != Place::Run || model.selection.tool == selection::Tool::Weight;
     // A side that is being picked ends when the run plays on.
     let has_left_side = model.selection.collected.is_some() && model.playback.is_playing();
     if !keeps_tool && (msg.puts_tool_away() || has_left_side) {
@@ -77,83 +73,85 @@ pub fn update(model: &mut Model, msg: Msg) -> Vec<Cmd> {
 }
 
 fn route(model: &mut Model, msg: &Msg) -> Outcome {
-    if starts_search(msg) {
-        editing().and(loaded(&EXPLORE))?;
+    // Some messages mean something else to the tool that is shown.
+    if let Some(outcome) = toolbox::shown(model).and_then(|tool| tool.update(model, msg)) {
+        return outcome;
     }
-    // Some messages mean something else in the test of a real program.
-    let test = if model.place == Place::Run { open_test(model) } else { None };
-    Ok(match (msg, test) {
-        (Msg::Selection(msg), Some(test)) => (test.select)(model, msg),
-        (Msg::Fault(msg), Some(test)) => (test.inject)(model, msg),
-        (Msg::Edit(EditMsg::Undone), Some(test)) => (test.undo)(model),
-        (Msg::Edit(EditMsg::Redone), Some(test)) => (test.redo)(model),
-        (Msg::Export(ExportMsg::SaveAsked), Some(test)) => (test.save)(model),
-        (Msg::DialogOpened { dialog: Dialog::Request { .. } }, Some(_)) => refuse_edit(model),
+    if matches!(msg, Msg::Editor(EditorMsg::SearchAsked)) {
+        editing()?;
+        toolbox::checker().and_then(|checker| checker.absent()).map_or(Ok(()), Err)?;
+    }
 
-        (Msg::Edit(msg @ (EditMsg::Undone | EditMsg::Redone)), _) if model.is_diagram() => {
+    Ok(match msg {
+        Msg::Edit(msg @ (EditMsg::Undone | EditMsg::Redone)) if model.is_diagram() => {
             (editing()?.edits)(model, msg)?
         }
-        (Msg::Edit(_) | Msg::Explorer(_), _) if model.is_imported() => refuse_edit(model),
-        (Msg::Writing(_), _) if !model.editable() => refuse_edit(model),
-        (Msg::Editor(msg), _) if msg.is_edit() && !model.editable() => refuse_edit(model),
+        Msg::Edit(_) | Msg::Check(_) if model.is_imported() => refuse_edit(model),
+        Msg::Writing(_) if !model.editable() => refuse_edit(model),
+        Msg::Editor(msg) if msg.is_edit() && !model.editable() => refuse_edit(model),
 
-        (Msg::LinkArrived { payload }, _) => follow_link(model, payload)?,
-        (Msg::Typed { revision, then }, _) => {
+        Msg::LinkArrived { payload } => follow_link(model, payload)?,
+        Msg::Typed { revision, then } => {
             route(model, then).inspect(|_| model.editor.revision = *revision)?
         }
-        (Msg::LinkPasted { text }, _) => link_reader()?(model, text, true)?,
-        (Msg::FileRead { name, bytes }, _) => (editing()?.open_file)(model, name, bytes)?,
-        (Msg::FilesRead { files }, _) => (editing()?.open_files)(model, files)?,
-        (Msg::FileUnreadable { name }, _) => (editing()?.refuse_file)(model, name),
-        (Msg::DialogOpened { dialog }, _) => (editing()?.open_dialog)(model, dialog),
-        (Msg::DialogClosed, _) => (editing()?.close_dialog)(model),
-        (Msg::SeedAsked, _) => vec![Cmd::DrawSeed],
-        (Msg::FileAsked, _) => editing().map(|_| vec![Cmd::PickFile])?,
-        (Msg::CopyAsked { text, what }, _) => {
+        Msg::LinkPasted { text } => link_reader()?(model, text, true)?,
+        Msg::FileRead { name, bytes } => (editing()?.open_file)(model, name, bytes)?,
+        Msg::FilesRead { files } => (editing()?.open_files)(model, files)?,
+        Msg::FileUnreadable { name } => (editing()?.refuse_file)(model, name),
+        Msg::DialogOpened { dialog } => {
+            if let Dialog::Tool(id) = dialog {
+                toolbox::named(id).map(Entry::tool).transpose()?;
+            }
+            (editing()?.open_dialog)(model, dialog)
+        }
+        Msg::DialogClosed => (editing()?.close_dialog)(model),
+        Msg::SeedAsked => vec![Cmd::DrawSeed],
+        Msg::FileAsked => editing().map(|_| vec![Cmd::PickFile])?,
+        Msg::CopyAsked { text, what } => {
             editing().map(|_| vec![Cmd::Copy { text: text.clone(), what: *what }])?
         }
-        (Msg::TextCopied { what }, _) => set(&mut model.copied, Some(*what)),
+        Msg::TextCopied { what } => set(&mut model.copied, Some(*what)),
 
-        (Msg::Code(msg), _) => (loaded(&CODE)?.update)(model, msg),
-        (Msg::Demo(DemoMsg::Scrolled { is_in_view }), _) => {
+        Msg::Tool { id, .. } => with_tool(id, |tool| tool.update(model, msg))?,
+        Msg::ModeEntered { id } => with_tool(id, |tool| Some(tool.open(model, Input::OpenRun)))?,
+        Msg::KeyPressed { .. } => Vec::new(),
+        Msg::Check(msg) => match editing().map(|_| toolbox::checker())? {
+            Some(checker) => checker.update(model, msg)?,
+            None => Vec::new(),
+        },
+
+        Msg::Demo(DemoMsg::Scrolled { is_in_view }) => {
             set(&mut model.gallery.is_demo_out_of_view, !is_in_view)
         }
-        (Msg::Demo(DemoMsg::Opened), _) => (editing()?.open_demo)(model),
-        (Msg::Draft(msg), _) => (editing()?.drafts)(model, msg)?,
-        (Msg::Edit(msg), _) => (editing()?.edits)(model, msg)?,
-        (Msg::Editor(msg), _) => (editing()?.editor)(model, msg),
-        (Msg::Experiment(msg), _) => experiment(model, msg)?,
-        (Msg::Explorer(msg), _) => (editing()?.explorer)(model, msg),
-        (Msg::Export(msg), _) => (editing()?.export)(model, msg)?,
-        (Msg::Fault(msg), _) => (editing()?.faults)(model, msg),
-        (Msg::Grid(msg), _) => (editing()?.grid)(model, msg),
-        (Msg::ImportedHistory(msg), _) => (editing()?.history)(model, msg),
-        (Msg::ImportedTrace(msg), _) => (loaded(&TRACE_IMPORT)?.update)(model, msg),
-        (Msg::Lane(msg), _) => (editing()?.lanes)(model, msg),
-        (Msg::Notice(msg), _) => follow_up(notices::update::update(model, msg.clone()), model),
-        (Msg::Panel(msg), _) => (editing()?.panels)(model, msg),
-        (Msg::Playback(msg), _) => play(model, msg.clone()),
-        (Msg::Ring(msg), _) => (editing()?.ring)(model, msg),
-        (Msg::Search(msg), _) => follow_up(search::update::update(model, msg.clone()), model),
+        Msg::Demo(DemoMsg::Opened) => (editing()?.open_demo)(model),
+        Msg::Draft(msg) => (editing()?.drafts)(model, msg)?,
+        Msg::Edit(msg) => (editing()?.edits)(model, msg)?,
+        Msg::Editor(msg) => (editing()?.editor)(model, msg),
+        Msg::Export(msg) => (editing()?.export)(model, msg)?,
+        Msg::Fault(msg) => (editing()?.faults)(model, msg),
+        Msg::Grid(msg) => (editing()?.grid)(model, msg),
+        Msg::Lane(msg) => (editing()?.lanes)(model, msg),
+        Msg::Notice(msg) => follow_up(notices::update::update(model, msg.clone()), model),
+        Msg::Panel(msg) => (editing()?.panels)(model, msg),
+        Msg::Playback(msg) => play(model, msg.clone()),
+        Msg::Ring(msg) => (editing()?.ring)(model, msg),
+        Msg::Search(msg) => follow_up(search::update::update(model, msg.clone()), model),
         // Nothing can be selected before that chunk is here.
-        (Msg::Selection(SelectionMsg::Deselected), _) if editing().is_err() => Vec::new(),
-        (Msg::Selection(msg), _) => (editing()?.selection)(model, msg),
-        (Msg::Servers(msg), _) => (loaded(&SERVERS)?.update)(model, msg),
-        (Msg::Settings(msg), _) => settings::update::update(model, msg.clone()),
-        (Msg::Side(msg), _) => (editing()?.sides)(model, msg)?,
-        (Msg::Story(StoryMsg::PresentationSwitched), _) => (editing()?.present)(model),
-        (Msg::Story(msg), _) => (loaded(&VIEWING)?.story)(model, msg),
-        (Msg::Text(msg), _) => (editing().and(loaded(&TEXT))?.update)(model, msg)?,
-        (Msg::Writing(msg), _) => (editing()?.writing)(model, msg),
+        Msg::Selection(SelectionMsg::Deselected) if editing().is_err() => Vec::new(),
+        Msg::Selection(msg) => (editing()?.selection)(model, msg),
+        Msg::Settings(msg) => settings::update::update(model, msg.clone()),
+        Msg::Side(msg) => (editing()?.sides)(model, msg)?,
+        Msg::Story(StoryMsg::PresentationSwitched) => (editing()?.present)(model),
+        Msg::Story(msg) => (loaded(&VIEWING)?.story)(model, msg),
+        Msg::Text(msg) => (editing().and(loaded(&TEXT))?.update)(model, msg)?,
+        Msg::Writing(msg) => (editing()?.writing)(model, msg),
     })
 }
 
-fn starts_search(msg: &Msg) -> bool {
-    matches!(
-        msg,
-        Msg::Explorer(ExplorerMsg::Started { .. } | ExplorerMsg::FuturesAsked)
-            | Msg::Editor(EditorMsg::SearchAsked)
-    )
+/// Calls the tool with this id, if there is one.
+fn with_tool(id: &str, call: impl FnOnce(&dyn Tool) -> Option<Outcome>) -> Outcome {
+    let tool = toolbox::named(id).map(Entry::tool).transpose()?;
+    tool.and_then(call).unwrap_or(Ok(Vec::new()))
 }
 
 fn follow_link(model: &mut Model, payload: &str) -> Outcome {
@@ -191,14 +189,6 @@ fn play(model: &mut Model, mut msg: PlaybackMsg) -> Vec<Cmd> {
         Some(viewing) if model.layer() != Layer::Full => (viewing.play_figure)(model, msg),
         _ => playback::update::update(model, msg),
     }
-}
-
-fn experiment(model: &mut Model, msg: &ExperimentMsg) -> Outcome {
-    loaded(&VIEWING)?;
-    if matches!(msg, ExperimentMsg::SaveAsked { .. }) {
-        editing()?;
-    }
-    (loaded(&EXPERIMENT)?.update)(model, msg)
 }
 
 fn follow_up(next: Option<Msg>, model: &mut Model) -> Vec<Cmd> {

@@ -1,9 +1,6 @@
-//! An imported trace or history, in the form in which its tab keeps it.
+//! A file that a tool has open, in the form in which its tab keeps it.
 
 use std::rc::Rc;
-
-/// The address of a trace that did not come in the address. It holds nothing of the file.
-pub const TRACE_ADDRESS: &str = "trace";
 
 #[derive(Clone)]
 pub struct ImportedFile {

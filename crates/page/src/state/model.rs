@@ -4,11 +4,11 @@
 //! scenario and may be thrown away; every edit makes a new scenario. A scenario that compares
 //! variants has one *side*, and thus one run, for each variant.
 
-use std::any::Any;
 use std::cell::Cell;
 use std::rc::Rc;
 
 use splitbrain_base::lang::{Lang, LocalizedText};
+
 pub use splitbrain_narration::story::subject::SharedPlayer;
 use splitbrain_presentation::cluster::hidden::Sign;
 use splitbrain_presentation::player::{ClusterInfo, Moment};
@@ -23,13 +23,9 @@ use crate::state::document::Document;
 use crate::state::drafts::DraftState;
 use crate::state::editor::EditorState;
 use crate::state::edits::EditHistory;
-use crate::state::experiments::{Experiments, ShownExperiment};
-use crate::state::explorer::Explorer;
 use crate::state::figure::FigureState;
 use crate::state::gallery::GalleryState;
 use crate::state::grid::GridOptions;
-use crate::state::imported_history::SharedHistoryPage;
-use crate::state::imported_trace::ImportedTrace;
 use crate::state::lanes::LaneOptions;
 use crate::state::notices::Notices;
 use crate::state::options::{Layer, Options, Theme, View};
@@ -43,6 +39,7 @@ use crate::state::sharing::{Copied, GifExport, Mode, Sharing};
 use crate::state::story::StoryState;
 use crate::state::telling::Telling;
 use crate::state::text_scenario::TextState;
+use crate::state::tools::{Permits, States, ToolInfo};
 
 /// The whole state of the web page. Update functions change it, and views draw it.
 pub struct Model {
@@ -64,22 +61,17 @@ pub struct Model {
     pub dialog: Option<Dialog>,
     /// What was last copied to the clipboard, so that its button can confirm it.
     pub copied: Option<Copied>,
+    /// The states that the tools have stored. Those of the run are dropped with it.
+    pub tool_states: States,
+    pub run_states: States,
     // The state of each feature.
-    /// The state of the feature that tests real programs, once it was opened. Its type is erased
-    /// because it is defined in a higher layer, in the lazily loaded chunk `code`.
-    pub code: Option<Box<dyn Any>>,
     pub drafts: DraftState,
     pub editor: EditorState,
     pub edits: EditHistory,
-    pub experiments: Experiments,
-    pub explorer: Explorer,
     pub figure: FigureState,
     pub gallery: GalleryState,
     pub gif: Option<GifExport>,
     pub grid: GridOptions,
-    /// The state of the page that checks imported histories, once that page was opened.
-    pub imported_history: Option<SharedHistoryPage>,
-    pub imported_trace: Option<ImportedTrace>,
     pub lanes: LaneOptions,
     pub notices: Notices,
     pub panels: PanelState,
@@ -87,9 +79,6 @@ pub struct Model {
     pub ring: RingOptions,
     pub search: SearchState,
     pub selection: SelectionState,
-    /// The state of the page [`Place::Servers`], once it was opened. Its type is erased because it
-    /// is defined in a higher layer, in the lazily loaded chunk `servers`.
-    pub servers: Option<Box<dyn Any>>,
     pub settings: Settings,
     pub sharing: Option<Box<Sharing>>,
     pub story: StoryState,
@@ -97,33 +86,25 @@ pub struct Model {
 }
 
 /// The top-level screen that the web page shows.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[derive(Clone, Copy, Debug, PartialEq)]
 pub enum Place {
     /// The front page, which has a demo run.
     Start,
     /// The list of built-in stories.
     Gallery,
-    /// An imported history of another system's client operations.
-    History,
-    /// Plots of measurements over many runs of a scenario.
-    Experiment,
-    /// The test of a real program, until it has a run to show.
-    Code,
-    /// The placement of keys on the user's own list of servers, before and after a change to it.
-    Servers,
+    /// A tool's own screen.
+    Tool(&'static ToolInfo),
     /// One run, or a comparison of several, with its playback controls.
     Run,
 }
 
 /// Where a run comes from.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[derive(Clone, Copy, Debug, PartialEq)]
 pub enum RunSource {
     /// The simulation of a scenario.
     Scenario,
-    /// An imported trace of another system.
-    Trace,
-    /// The test of a real program.
-    Test,
+    /// A tool, such as that for another system's trace.
+    Tool(&'static ToolInfo),
     /// A Mermaid diagram.
     Diagram,
 }
@@ -163,7 +144,7 @@ pub struct Run {
 /// The modal dialogs of the page.
 #[derive(Clone, Debug, PartialEq)]
 pub enum Dialog {
-    /// Share, for an experiment or in a figure. The full page of a run has it as a panel.
+    /// Share, for a tool's screen or in a figure. The full page of a run has it as a panel.
     Share,
     /// The dialog that adds a second run, or a further one, for comparison.
     Compare,
@@ -178,8 +159,8 @@ pub enum Dialog {
     Settings,
     /// Files, and the links to all tools and sandboxes.
     Tools,
-    /// The introduction to the trace viewer.
-    Trace,
+    /// The dialog of the tool with this id.
+    Tool(&'static str),
     Search,
     /// A form that adds a request to a node.
     Request {
@@ -213,18 +194,15 @@ impl Model {
             provenance: None,
             dialog: None,
             copied: None,
+            tool_states: States::default(),
+            run_states: States::default(),
             gif: None,
-            code: None,
             drafts: DraftState::default(),
             editor: EditorState::default(),
             edits: EditHistory::default(),
-            experiments: Experiments::default(),
-            explorer: Explorer::default(),
             figure: FigureState::default(),
             gallery: GalleryState::default(),
             grid: GridOptions::default(),
-            imported_history: None,
-            imported_trace: None,
             lanes: LaneOptions::default(),
             notices: Notices::default(),
             panels: PanelState { timeline_view, ..PanelState::default() },
@@ -232,7 +210,6 @@ impl Model {
             ring: RingOptions { shows_cluster, ..RingOptions::default() },
             search: SearchState::default(),
             selection: SelectionState::default(),
-            servers: None,
             settings: Settings {
                 lang,
                 theme,
@@ -284,7 +261,7 @@ impl Model {
 
     /// Detaches the open run from its saved draft and marks the run as unedited, so that the user's
     /// next change begins a new draft.
-    pub(crate) fn leave_draft(&mut self) {
+    pub fn leave_draft(&mut self) {
         self.drafts.open = None;
         self.drafts.unsaved = None;
         self.drafts.untouched = Some(self.changes());
@@ -349,7 +326,7 @@ impl Model {
     }
 
     /// Closes the editor (the Write mode), and sets whether playback waits at each note of a story.
-    pub(crate) fn show_run(&mut self, waits_at_notes: bool) {
+    pub fn show_run(&mut self, waits_at_notes: bool) {
         self.editor.shows_write = false;
         self.story.waits_at_notes = waits_at_notes;
     }
@@ -366,31 +343,48 @@ impl Model {
         self.panels.sheet = Some(Sheet::Source);
     }
 
-    /// Returns the current experiment, or `None` unless the page shows the experiment screen.
-    pub fn experiment(&self) -> Option<&ShownExperiment> {
-        (self.place == Place::Experiment).then_some(&self.experiments.shown)
+    /// The tool whose screen or run the page shows.
+    pub fn shown_tool(&self) -> Option<&'static ToolInfo> {
+        match (self.place, self.run_source()) {
+            (Place::Tool(tool), _) | (Place::Run, RunSource::Tool(tool)) => Some(tool),
+            _ => None,
+        }
     }
 
-    /// Whether a run, an experiment, a real program's test or a list of servers is open.
+    /// Replaces what the page shows with a tool's screen. The open run stays behind it.
+    pub fn show_screen(&mut self, tool: &'static ToolInfo) {
+        self.place = Place::Tool(tool);
+        self.playback.pause();
+        (self.notices.problem, self.notices.banner) = (None, None);
+        (self.dialog, self.selection.menu, self.panels.dropdown) = (None, None, None);
+    }
+
+    /// Whether a run or a tool's screen is open.
     pub fn is_open(&self) -> bool {
-        self.run().is_some()
-            || matches!(self.place, Place::Experiment | Place::Code | Place::Servers)
+        self.run().is_some() || matches!(self.place, Place::Tool(_))
     }
 
     /// Returns where the focused run comes from, or `Scenario` if no run is open.
-    pub(crate) fn run_source(&self) -> RunSource {
+    pub fn run_source(&self) -> RunSource {
         self.run().map_or(RunSource::Scenario, |run| run.source)
     }
 
-    /// Whether the run has no scenario: it is a trace, a diagram, or a real program's test.
+    /// Whether the run has no scenario: it is a diagram, or a tool's.
     pub fn is_imported(&self) -> bool {
         self.run_source() != RunSource::Scenario
     }
 
-    /// Whether the page lists an imported trace's events in place of the cluster diagram, which
-    /// would show nothing but the hosts' names.
-    pub(crate) fn lists_trace_events(&self) -> bool {
-        self.run_source() == RunSource::Trace && !self.options.hides("log")
+    /// What the tool permits whose run is open; `None` for any other run.
+    pub(crate) fn permits(&self) -> Option<&'static Permits> {
+        match self.run_source() {
+            RunSource::Tool(tool) => Some(&tool.permits),
+            RunSource::Scenario | RunSource::Diagram => None,
+        }
+    }
+
+    /// Whether a tool lists the run's events in place of the stage.
+    pub(crate) fn lists_events(&self) -> bool {
+        self.permits().is_some_and(|it| it.lists_events) && !self.options.hides("log")
     }
 
     /// Whether the run is a Mermaid diagram.
@@ -398,14 +392,9 @@ impl Model {
         self.run_source() == RunSource::Diagram
     }
 
-    /// Whether the run is the test of a real program.
-    pub(crate) fn has_test(&self) -> bool {
-        self.run_source() == RunSource::Test
-    }
-
-    /// Whether the test of a real program is open, even if it has not produced a run yet.
-    pub(crate) fn is_testing(&self) -> bool {
-        self.place == Place::Code || self.has_test()
+    /// Whether the run is that of a tool which injects faults itself.
+    pub(crate) fn has_faults_of_tool(&self) -> bool {
+        self.permits().is_some_and(|it| it.faults)
     }
 
     /// Whether all open runs have been simulated to their end.

@@ -6,20 +6,14 @@ use std::fmt;
 use std::rc::Rc;
 
 use splitbrain_base::chunk::File;
-use splitbrain_check::search_job::SearchRequest;
-use splitbrain_import::{BinaryKind, binary_kind};
 
 use crate::state::comparison::SideMsg;
 use crate::state::drafts::DraftMsg;
 use crate::state::editor::EditorMsg;
 use crate::state::edits::EditMsg;
-use crate::state::experiments::ExperimentMsg;
-use crate::state::explorer::ExplorerMsg;
 use crate::state::faults::FaultMsg;
 use crate::state::gallery::DemoMsg;
 use crate::state::grid::GridMsg;
-use crate::state::imported_history::HistoryMsg;
-use crate::state::imported_trace::ImportedTraceMsg;
 use crate::state::lanes::LaneMsg;
 use crate::state::model::Dialog;
 use crate::state::notices::NoticeMsg;
@@ -32,9 +26,14 @@ use crate::state::settings::SettingsMsg;
 use crate::state::sharing::{Copied, ExportMsg, FrameId};
 use crate::state::story::{StoryMsg, WritingMsg};
 use crate::state::text_scenario::TextMsg;
+use crate::state::tools::CheckMsg;
 
 /// The pixels of a saved PNG or GIF for each CSS pixel, so that it is sharp in print and on slides.
 pub(crate) const PIXEL_RATIO: u32 = 2;
+
+/// The size of the largest file that anything opens. Of a larger one, one more byte is read.
+pub const READ_BYTES_MAX: usize = 256 << 20;
+const WASM_MAGIC: &[u8] = b"\0asm";
 
 /// The name and the content of a file.
 pub type NamedFile = (String, Vec<u8>);
@@ -45,19 +44,14 @@ pub type Outcome = Result<Vec<Cmd>, &'static File>;
 /// A message of one feature, or one that concerns the page as a whole.
 #[derive(Clone, Debug, PartialEq)]
 pub enum Msg {
-    /// A `CodeMsg`.
-    Code(Opaque),
+    Check(CheckMsg),
     Demo(DemoMsg),
     Draft(DraftMsg),
     Edit(EditMsg),
     Editor(EditorMsg),
-    Experiment(ExperimentMsg),
-    Explorer(ExplorerMsg),
     Export(ExportMsg),
     Fault(FaultMsg),
     Grid(GridMsg),
-    ImportedHistory(HistoryMsg),
-    ImportedTrace(ImportedTraceMsg),
     Lane(LaneMsg),
     Notice(NoticeMsg),
     Panel(PanelMsg),
@@ -65,13 +59,25 @@ pub enum Msg {
     Ring(RingMsg),
     Search(SearchMsg),
     Selection(SelectionMsg),
-    /// A `ServersMsg`.
-    Servers(Opaque),
     Settings(SettingsMsg),
     Side(SideMsg),
     Story(StoryMsg),
     Text(TextMsg),
     Writing(WritingMsg),
+    /// A message of the tool with this id.
+    Tool {
+        id: &'static str,
+        msg: Opaque,
+    },
+    /// The user has switched from the open run to the mode of the tool with this id.
+    ModeEntered {
+        id: &'static str,
+    },
+    /// One of the keys that the shown tool has asked for went down.
+    KeyPressed {
+        key: &'static str,
+        shift: bool,
+    },
     /// The user has changed the editor's text, which `then` reports.
     Typed {
         revision: u32,
@@ -114,10 +120,18 @@ pub enum Msg {
 }
 
 impl Msg {
+    /// The content of a tool's own message, if it has this type.
+    pub fn of_tool<T: Any>(&self) -> Option<&T> {
+        match self {
+            Msg::Tool { msg, .. } => msg.get(),
+            _ => None,
+        }
+    }
+
     /// Whether the message opens a link or a file in place of what is shown. A module doesn't: it
-    /// joins the test whose link may still be opening.
+    /// joins the tool whose link may still be opening.
     pub(crate) fn is_navigation(&self) -> bool {
-        let replaces = |bytes: &[u8]| binary_kind(bytes) != Some(BinaryKind::Module);
+        let replaces = |bytes: &[u8]| !bytes.starts_with(WASM_MAGIC);
         match self {
             Msg::LinkArrived { .. }
             | Msg::LinkPasted { .. }
@@ -176,17 +190,14 @@ macro_rules! from_feature {
 }
 
 from_feature! {
+    Check(CheckMsg),
     Demo(DemoMsg),
     Draft(DraftMsg),
     Edit(EditMsg),
     Editor(EditorMsg),
-    Experiment(ExperimentMsg),
-    Explorer(ExplorerMsg),
     Export(ExportMsg),
     Fault(FaultMsg),
     Grid(GridMsg),
-    ImportedHistory(HistoryMsg),
-    ImportedTrace(ImportedTraceMsg),
     Lane(LaneMsg),
     Notice(NoticeMsg),
     Panel(PanelMsg),
@@ -263,22 +274,8 @@ pub enum Cmd {
         file: &'static File,
         then: Box<Msg>,
     },
-    /// Starts this search, cancelling any other. `next` follows if it finds nothing, and may start
-    /// at once on a spare core.
-    Explore {
-        request: Rc<SearchRequest>,
-        next: Option<Rc<SearchRequest>>,
-    },
-    /// Ends the check of an imported history, and starts another one if there is a request.
-    CheckHistory {
-        request: Option<String>,
-    },
-    /// Starts, redirects or stops the workers, as the open experiment requires.
-    RunExperiment,
-    /// A command for the workers that run real programs.
-    Code(Opaque),
-    ExplorerPause(bool),
-    ExplorerStop,
+    /// An effect that a tool carries out itself, such as starting a worker.
+    Tool(Opaque),
     /// Simulates for some milliseconds of real time.
     Simulate,
 }

@@ -52,7 +52,8 @@ pub enum Tab {
     /// Invariants, liveness and the verdicts on what clients saw.
     Checks,
     /// What a real program wrote to standard error.
-    Stderr,
+    /// That of the tool whose run is open.
+    OfTool,
     Rules,
     Setup,
 }

@@ -30,6 +30,7 @@ use crate::state::options::{Layer, View};
 use crate::state::playback::Endless;
 use crate::state::script::Script;
 use crate::state::selection::Tool;
+use crate::state::tools::Highlighted;
 
 impl Run {
     /// A finished run that was not simulated here. Its scenario has only a title and an end.
@@ -277,9 +278,9 @@ impl Model {
         !run.shows_beliefs() || !self.grid_choice(run).pinned.is_empty()
     }
 
-    /// Whether the run is an imported trace.
-    pub fn is_trace(&self) -> bool {
-        self.run_source() == RunSource::Trace
+    /// Whether the run's events say enough for a timeline in rows.
+    pub fn allows_rows(&self) -> bool {
+        self.permits().is_none_or(|it| it.rows)
     }
 
     /// Whether the run is not one that an author has told, and has faults or its user's answer.
@@ -305,8 +306,7 @@ impl Model {
 
     /// The axis that the timeline is to have; `None` leaves it to the run.
     pub fn asked_axis(&self) -> Option<Axis> {
-        // The events of a trace say too little for rows.
-        if self.is_trace() {
+        if !self.allows_rows() {
             return Some(Axis::Time);
         }
         self.options.axis
@@ -317,10 +317,10 @@ impl Model {
         self.story.hides_future() || self.is_sandbox() && !self.story.waits_at_notes
     }
 
-    /// The events to highlight: the search matches in an imported trace, or those in which the
+    /// The events to highlight: those that a tool has found, or those in which the
     /// script line under the pointer ran.
     pub fn found(&self) -> Rc<Vec<u32>> {
-        let found = self.imported_trace.as_ref().map(|foreign| &foreign.search.found);
+        let found = self.run_states.get().map(|Highlighted(events)| events);
         let line =
             Some(&self.editor.pointed_line).filter(|line| line.generation == self.generation);
         found.or(line.map(|line| &line.events)).cloned().unwrap_or_default()

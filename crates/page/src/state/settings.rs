@@ -26,7 +26,7 @@ impl Settings {
     }
 
     /// The theme that is drawn, with `auto` resolved.
-    pub(crate) fn shown_theme(&self) -> &'static str {
+    pub fn shown_theme(&self) -> &'static str {
         match self.theme {
             Theme::Contrast => "contrast",
             _ if self.is_dark() => "dark",

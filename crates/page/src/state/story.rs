@@ -226,7 +226,7 @@ impl StoryState {
     }
 
     /// The note that has been begun, whether or not its form is open.
-    pub(crate) fn unfinished_note(&self) -> Option<&NoteDraft> {
+    pub fn unfinished_note(&self) -> Option<&NoteDraft> {
         self.writing.as_ref().or(self.closed_note.as_ref()).filter(|note| !note.text.is_empty())
     }
 

@@ -104,8 +104,6 @@ pub type DrawSides = fn(&[RenderContext]) -> Html;
 
 /// Draws something beside a drawing of the nodes.
 pub type DrawBesideNodes = fn(&RenderContext, Html) -> Html;
-/// Draws a page without a run.
-pub type DrawPage = fn(&UiContext, &Model) -> Html;
 /// Draws a view of a Mermaid diagram around its picture.
 pub type DrawDiagramView = fn(&RenderContext, Html, Sheet) -> Html;
 
@@ -122,7 +120,6 @@ pub struct LoadedViews {
     /// The logs of the servers.
     pub logs: Option<&'static LogViews>,
     pub timeline: Option<DrawSide>,
-    pub imported_trace: Option<&'static TraceViews>,
     /// The front page.
     pub start: Option<&'static DrawSide>,
     pub gallery: Option<&'static DrawGallery>,
@@ -130,35 +127,7 @@ pub struct LoadedViews {
     pub definitions: Option<&'static Define>,
     pub editor: Option<&'static EditorViews>,
     pub text: Option<&'static TextViews>,
-    /// The page of imported histories.
-    pub imported_history: Option<&'static DrawPage>,
-    pub experiments: Option<&'static ExperimentViews>,
-    pub code: Option<&'static CodeViews>,
-    pub servers: Option<DrawPage>,
     pub diagram: Option<DrawDiagramView>,
-}
-
-/// Views of the chunk `code`: the test of a real program.
-pub struct CodeViews {
-    /// The page while there is no run to show.
-    pub page: DrawPage,
-    /// The program, the verdict and the statistics.
-    pub results: DrawSide,
-    pub toolbar: DrawSide,
-    /// The menu of a node or a message.
-    pub menu: DrawSide,
-    pub stderr: DrawSide,
-    /// The faults and the options.
-    pub setup: DrawSide,
-    /// A part of Share.
-    pub share: DrawPage,
-}
-
-/// Views of the chunk `experiment`.
-pub struct ExperimentViews {
-    pub page: DrawPage,
-    /// The link back to the experiment, above a run that was opened from a plot.
-    pub way_back: DrawPage,
 }
 
 /// Views of the chunk `viewing`: all that a figure needs while it is only watched.
@@ -227,11 +196,6 @@ pub struct EditingViews {
     pub check_badge: DrawSide,
     pub tools: DrawSide,
     pub notes: DrawSide,
-    /// The strip under the scrubber: for each moment, the share of continuations that violate a
-    /// property.
-    pub strip: DrawSide,
-    /// The model checker's verdicts, below a script.
-    pub verdicts: DrawSide,
     /// The button that opens the latest draft of an exercise.
     pub exercise_draft: DrawSide,
     pub glossary: Glossary,
@@ -261,13 +225,6 @@ pub struct GridViews {
     pub bar: DrawSide,
     pub drawing: DrawPicture,
     pub curve: DrawSide,
-}
-
-/// Views of the chunk `trace_import`.
-pub struct TraceViews {
-    /// The summary, the search and the choices of what is shown.
-    pub panel: DrawSide,
-    pub events: DrawSide,
 }
 
 /// Views of the chunk `lanes`: client operations and their consistency.
@@ -472,7 +429,7 @@ impl RenderContext<'_> {
     /// Whether a column with the user's own input narrows the stage.
     pub fn has_column(&self) -> bool {
         let model = self.model;
-        let has_panel = model.is_imported() && !model.is_diagram();
+        let has_panel = model.permits().is_some();
         let has_input = model.editor.shows_write || has_panel || self.shown_editor().is_some();
         has_input && model.settings.layout == Layout::Wide
     }
@@ -500,25 +457,6 @@ impl RenderContext<'_> {
             && model.runs.len() == 1
             && !self.run.shows_grid()
             && !(model.layer() == Layer::Full && self.has_column())
-    }
-
-    /// The way back to the experiment, if the run is one of its points.
-    pub fn way_back(&self) -> Html {
-        let draw = |views: &ExperimentViews| (views.way_back)(self.ui, self.model);
-        self.loaded.experiments.map_or_else(Html::default, draw)
-    }
-
-    /// A view of a real program's test; nothing for any other run.
-    pub fn code(&self, view: fn(&CodeViews) -> DrawSide) -> Html {
-        match self.loaded.code {
-            Some(views) if self.model.has_test() => view(views)(self),
-            _ => Html::default(),
-        }
-    }
-
-    /// A view of an imported trace; nothing until its chunk has loaded.
-    pub fn imported_trace(&self, view: fn(&TraceViews) -> DrawSide) -> Html {
-        self.loaded.imported_trace.map_or_else(Html::default, |views| view(views)(self))
     }
 }
 

@@ -1,9 +1,9 @@
 //! What all views share: their context, controls, texts, and data derived from the model.
 
-pub(crate) mod context;
-pub(crate) mod controls;
-pub(crate) mod derived;
+pub mod context;
+pub mod controls;
+pub mod derived;
 pub(crate) mod glossary;
 pub(crate) mod input_method;
-pub(crate) mod platform;
+pub mod platform;
 pub mod strings;

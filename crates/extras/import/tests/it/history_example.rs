@@ -13,7 +13,7 @@ use splitbrain_testkit::repo_path;
 use splitbrain_testkit::snapshot::assert_snapshot;
 use splitbrain_testkit::walk::word;
 
-const EXAMPLE: &str = "crates/page/src/tools/imported_history/examples/raft.log";
+const EXAMPLE: &str = "crates/extras/screens/src/imported_history/examples/raft.log";
 
 /// Three clients share a register. A partition leaves the first client with the old leader, which
 /// answers reads without asking a majority.

@@ -16,8 +16,7 @@ use splitbrain_testkit::repo_path;
 
 /// The first example of the page: a copy that lags while the network is cut.
 fn example(name: &str) -> String {
-    let folder =
-        concat!(env!("CARGO_MANIFEST_DIR"), "/../../page/src/tools/imported_history/examples");
+    let folder = concat!(env!("CARGO_MANIFEST_DIR"), "/../screens/src/imported_history/examples");
     fs::read_to_string(format!("{folder}/{name}")).expect(name)
 }
 

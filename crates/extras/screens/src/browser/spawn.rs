@@ -6,12 +6,12 @@
 use std::cell::Cell;
 use std::rc::Rc;
 
+use splitbrain_page::shell::browser::window::document;
 use wasm_bindgen::closure::Closure;
 use wasm_bindgen::{JsCast, JsValue};
 use web_sys::{Element, MessageEvent, Worker, WorkerOptions, WorkerType};
 
-use crate::shell::browser::window::document;
-use crate::shell::browser::worker::{FAILED, READY};
+use crate::browser::messages::{FAILED, READY};
 
 const SCRIPT: &str = "worker.js";
 

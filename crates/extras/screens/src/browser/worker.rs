@@ -4,26 +4,33 @@
 use std::cell::RefCell;
 use std::rc::Rc;
 
+use splitbrain_base::chunk;
 use splitbrain_check::search_job::SearchReport;
+use splitbrain_page::shell::chunks::{LANES, fetch};
+use wasm_bindgen::JsCast;
 use wasm_bindgen::closure::Closure;
-use wasm_bindgen::{JsCast, JsValue};
 use web_sys::{DedicatedWorkerGlobalScope, MessageEvent};
 
-use crate::shell::browser::experiment_worker;
-use crate::shell::browser::time_slices::{TimeSlices, now};
-use crate::shell::chunks::browser::{SERVE_EXPERIMENT, SERVE_SEARCH};
-use crate::shell::chunks::{EXPLORE, LANES, fetch};
+use crate::browser::messages::{FAILED, HISTORY, PAUSE, READY, RESUME, post};
+use crate::experiments;
+use crate::experiments::browser::worker as experiment_worker;
+use crate::explorer::browser::time_slices::{TimeSlices, now};
+use crate::explorer::service::EXPLORE;
 
 /// The time between two reports.
 const SLICE_MS: f64 = 100.0;
-/// Messages from the page besides its request.
-pub const PAUSE: &str = "pause";
-pub const RESUME: &str = "resume";
-/// The prefix of a request to check an imported history.
-pub const HISTORY: &str = "history ";
-/// Messages to the page besides reports.
-pub const READY: &str = "ready";
-pub const FAILED: &str = "failed";
+
+type Serve = fn(DedicatedWorkerGlobalScope);
+/// Checks an imported history, given the request, a clock in ms, and a function that sends replies.
+type CheckHistory = fn(String, &dyn Fn() -> u64, &dyn Fn(&str)) -> Option<()>;
+
+chunk! {
+    static SERVE_SEARCH: Serve = "explore" beside(EXPLORE.file, "1") of listen;
+    static SERVE_EXPERIMENT: Serve =
+        "experiment" beside(experiments::tool::CHUNK.file, "1") of experiment_worker::serve;
+    static CHECK_HISTORY: CheckHistory =
+        "lanes" beside(LANES.file, "2") of splitbrain_import::history::view::worker::serve;
+}
 
 pub fn serve() {
     let Ok(scope) = js_sys::global().dyn_into::<DedicatedWorkerGlobalScope>() else { return };
@@ -35,7 +42,7 @@ pub fn serve() {
     });
 }
 
-pub fn listen(scope: DedicatedWorkerGlobalScope) {
+fn listen(scope: DedicatedWorkerGlobalScope) {
     // The chunk with the search also writes reports as text.
     let Some(engine) = EXPLORE.get() else { return post(&scope, FAILED) };
     let slices: RefCell<Option<Rc<TimeSlices>>> = RefCell::new(None);
@@ -64,15 +71,10 @@ pub fn listen(scope: DedicatedWorkerGlobalScope) {
     post(&scope, READY);
 }
 
-pub fn post(scope: &DedicatedWorkerGlobalScope, text: &str) {
-    // Posting text does not fail.
-    let _ = scope.post_message(&JsValue::from_str(text));
-}
-
 fn check_history(scope: DedicatedWorkerGlobalScope, request: String) {
     fetch(LANES.file, move |_| {
         let (now_ms, send) = (|| now() as u64, |reply: &str| post(&scope, reply));
-        if LANES.get().and_then(|lanes| (lanes.check_history)(request, &now_ms, &send)).is_none() {
+        if CHECK_HISTORY.get().and_then(|check| check(request, &now_ms, &send)).is_none() {
             send(FAILED);
         }
     });

@@ -2,11 +2,11 @@
 
 use splitbrain_code::words as test_words;
 use splitbrain_draw::spacetime::FaultMark;
+use splitbrain_page::state::model::Model;
 use splitbrain_sim::protocol::NodeId;
 use splitbrain_sim::time::Time;
 
-use crate::state::model::Model;
-use crate::tools::code::state::State;
+use crate::code::state::State;
 
 /// Returns a mark at the start of each fault that begins within the shown trace.
 pub fn fault_marks(model: &Model) -> Vec<FaultMark> {

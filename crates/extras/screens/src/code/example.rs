@@ -2,13 +2,13 @@
 
 use splitbrain_base::words;
 use splitbrain_maelstrom::{Nemesis, Options, Workload};
+use splitbrain_page::ui::context::UiContext;
 use splitbrain_runner::Invocation;
 use splitbrain_runner::worker::Job;
 use yew::prelude::*;
 
-use crate::tools::code::msg::CodeMsg;
-use crate::tools::code::work::Build;
-use crate::ui::context::UiContext;
+use crate::code::msg::CodeMsg;
+use crate::code::work::Build;
 
 /// The run of [`job`] on the buggy build, for browsers that can't run it. `splitbrain test` writes
 /// it with `--no-shrink --record`.

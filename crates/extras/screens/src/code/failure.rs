@@ -3,7 +3,7 @@
 use splitbrain_base::lang::LocalizedText;
 use splitbrain_base::localized;
 
-use crate::tools::code::work::{Failure, SILENCE_MAX_MS};
+use crate::code::work::{Failure, SILENCE_MAX_MS};
 
 impl Failure {
     pub fn text(&self) -> LocalizedText {

@@ -3,7 +3,7 @@
 use splitbrain_base::lang::StaticText;
 use splitbrain_maelstrom::{Fault, FaultKind, Plan};
 
-use crate::tools::code::strings as words;
+use crate::code::strings as words;
 
 const DAY_MS: i64 = 86_400_000;
 

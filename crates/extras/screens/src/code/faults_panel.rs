@@ -6,19 +6,19 @@ use splitbrain_base::lang::StaticText;
 use splitbrain_code::words as test_words;
 use splitbrain_draw::memo::{memo, memo_with_hooks};
 use splitbrain_maelstrom::Fault;
+use splitbrain_page::state::playback::PlaybackMsg;
+use splitbrain_page::ui::context::{RenderContext, UiContext};
+use splitbrain_page::ui::controls::icon::{Icon, picture};
+use splitbrain_page::ui::strings::{self, sentences};
 use splitbrain_sim::time::Time;
 use yew::functional::Hook;
 use yew::prelude::*;
 
-use crate::state::playback::PlaybackMsg;
-use crate::tools::code::fault_draft::{FaultDraft, KINDS, Target};
-use crate::tools::code::form_view::{on_input, on_submit, options_form};
-use crate::tools::code::msg::CodeMsg;
-use crate::tools::code::state::{State, TestRun, is_editable};
-use crate::tools::code::{strings as words, styles};
-use crate::ui::context::{RenderContext, UiContext};
-use crate::ui::controls::icon::{Icon, picture};
-use crate::ui::strings::{self, sentences};
+use crate::code::fault_draft::{FaultDraft, KINDS, Target};
+use crate::code::form_view::{on_input, on_submit, options_form};
+use crate::code::msg::CodeMsg;
+use crate::code::state::{State, TestRun, is_editable};
+use crate::code::{strings as words, styles};
 
 /// The most faults that are listed at once. The listed range is centred on the playhead.
 const LISTED_MAX: usize = 100;

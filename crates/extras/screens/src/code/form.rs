@@ -9,7 +9,7 @@ use splitbrain_maelstrom::{Nemesis, Options};
 use splitbrain_runner::worker::Job;
 use splitbrain_runner::{Invocation, command_line, intended_option, parse_decimal};
 
-use crate::tools::code::strings::{self as words, both};
+use crate::code::strings::{self as words, both};
 
 pub const WORKLOAD: &str = "--workload";
 pub const NEMESIS: &str = "--nemesis";

@@ -6,15 +6,15 @@ use std::rc::Rc;
 use splitbrain_base::lang::StaticText;
 use splitbrain_draw::memo::memo_with_hooks;
 use splitbrain_maelstrom::{Consistency, LatencyDistribution, Nemesis, Topology, Workload};
+use splitbrain_page::state::model::Model;
+use splitbrain_page::ui::context::UiContext;
 use yew::functional::Hook;
 use yew::prelude::*;
 
-use crate::state::model::Model;
-use crate::tools::code::form::{ARGS, ENV, Form, NEMESIS, WORKLOAD};
-use crate::tools::code::msg::CodeMsg;
-use crate::tools::code::state::{State, is_editable};
-use crate::tools::code::strings as words;
-use crate::ui::context::UiContext;
+use crate::code::form::{ARGS, ENV, Form, NEMESIS, WORKLOAD};
+use crate::code::msg::CodeMsg;
+use crate::code::state::{State, is_editable};
+use crate::code::strings as words;
 
 const MISTAKE_ID: &str = "test-mistake";
 const COMMAND_EXAMPLE: &str = "maelstrom test -w broadcast --node-count 5 --nemesis partition";

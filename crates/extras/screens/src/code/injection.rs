@@ -3,23 +3,23 @@
 
 use splitbrain_base::lang::StaticText;
 use splitbrain_maelstrom::{FaultKind, Plan};
+use splitbrain_page::features::faults::timing::edit_time;
+use splitbrain_page::features::notices::update::refuse_edit;
+use splitbrain_page::features::selection;
+use splitbrain_page::state::faults::FaultMsg;
+use splitbrain_page::state::model::Model;
+use splitbrain_page::state::msg::Cmd;
+use splitbrain_page::state::options::Layer;
+use splitbrain_page::state::selection::{Menu, Selection, SelectionMsg, Tool};
 use splitbrain_presentation::player::Status;
 use splitbrain_runner::worker::Job;
 use splitbrain_sim::fault::Fault as SimFault;
 use splitbrain_sim::protocol::NodeId;
 
-use crate::features::faults::timing::edit_time;
-use crate::features::notices::update::refuse_edit;
-use crate::features::selection;
-use crate::state::faults::FaultMsg;
-use crate::state::model::Model;
-use crate::state::msg::Cmd;
-use crate::state::options::Layer;
-use crate::state::selection::{Menu, Selection, SelectionMsg, Tool};
-use crate::tools::code::plan_edit::{self, Act};
-use crate::tools::code::runs;
-use crate::tools::code::state::{Playhead, State, is_editable};
-use crate::tools::code::strings::{self as words, both};
+use crate::code::plan_edit::{self, Act};
+use crate::code::runs;
+use crate::code::state::{Playhead, State, is_editable};
+use crate::code::strings::{self as words, both};
 
 pub const CLOCK_JUMP_MS: i64 = 1_000;
 pub const SLOW_STEP_MS: u32 = 20;

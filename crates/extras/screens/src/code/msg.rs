@@ -1,10 +1,12 @@
 //! The messages of the chunk `code`.
 
-use crate::state::msg::{Msg, Opaque};
-use crate::tools::code::fault_draft::FaultDraft;
-use crate::tools::code::plan_edit::Act;
-use crate::tools::code::seeds::SeedsMsg;
-use crate::tools::code::work::{Build, Event};
+use splitbrain_page::state::msg::{Msg, Opaque};
+
+use crate::code::INFO;
+use crate::code::fault_draft::FaultDraft;
+use crate::code::plan_edit::Act;
+use crate::code::seeds::SeedsMsg;
+use crate::code::work::{Build, Event};
 
 #[derive(Clone, Debug)]
 pub enum CodeMsg {
@@ -57,6 +59,6 @@ pub enum CodeMsg {
 
 impl From<CodeMsg> for Msg {
     fn from(msg: CodeMsg) -> Msg {
-        Msg::Code(Opaque::new(msg))
+        Msg::Tool { id: INFO.id, msg: Opaque::new(msg) }
     }
 }

@@ -4,26 +4,19 @@ use std::rc::Rc;
 
 use splitbrain_code::link::{self, TestLink};
 use splitbrain_import::{BinaryKind, binary_kind};
+use splitbrain_page::features::notices::problems::sentence;
+use splitbrain_page::features::open::{fail, show_runs};
+use splitbrain_page::state::model::{Model, Place};
+use splitbrain_page::state::msg::Cmd;
+use splitbrain_page::tool::InputFile;
 use splitbrain_runner::worker::Job;
 use splitbrain_sim::time::Time;
 
-use crate::features::notices::problems::sentence;
-use crate::features::open::{fail, show_runs};
-use crate::state::model::{Model, Place};
-use crate::state::msg::Cmd;
-use crate::tools::code::address::{ADDRESS, EXAMPLE, is_test};
-use crate::tools::code::state::{Note, Playhead, Stage, State, TestRun};
-use crate::tools::code::strings::{self as words, both};
-use crate::tools::code::work::{Build, Channel, Command, Failure, Module, Task};
-use crate::tools::code::{example, runs};
-
-/// Opens a module or a recording, and refuses a program for an operating system.
-pub fn program(model: &mut Model, name: &str, bytes: &[u8]) -> Vec<Cmd> {
-    match binary_kind(bytes) {
-        Some(_) => file(model, name.into(), bytes.into()),
-        None => fail(model, both(words::NOT_A_MODULE), None, ""),
-    }
-}
+use crate::code::address::{ADDRESS, EXAMPLE, is_test};
+use crate::code::state::{Note, Playhead, Stage, State, TestRun};
+use crate::code::strings::{self as words, both};
+use crate::code::work::{Build, Channel, Command, Failure, Module, Task};
+use crate::code::{INFO, PLACE, example, has_test, runs};
 
 /// Switches to the test page with no run. Of the previous test, only the options form is kept.
 fn enter(model: &mut Model) -> Vec<Cmd> {
@@ -32,13 +25,8 @@ fn enter(model: &mut Model) -> Vec<Cmd> {
         lacks_jspi: before.lacks_jspi,
         ..State::default()
     });
-    model.code = Some(Box::new(state));
-    model.place = Place::Code;
-    model.playback.pause();
-    model.imported_trace = None;
-    model.notices.problem = None;
-    model.notices.banner = None;
-    model.panels.dropdown = None;
+    model.tool_states.insert(state);
+    model.show_screen(&INFO);
     model.edits = Default::default();
     model.story.reset(None);
     show_runs(model, Vec::new(), Time::ZERO);
@@ -48,14 +36,14 @@ fn enter(model: &mut Model) -> Vec<Cmd> {
 /// Calls [`enter`] and adds an entry to the browser's history, so that Back returns to what was
 /// open.
 fn visit(model: &mut Model) -> Vec<Cmd> {
-    let push = model.place != Place::Code;
+    let push = model.place != PLACE;
     let mut cmds = enter(model);
     cmds.push(Cmd::ShowPayload { payload: ADDRESS.into(), push });
     cmds
 }
 
 fn is_test_shown(model: &Model) -> bool {
-    model.place == Place::Code || model.place == Place::Run && model.has_test()
+    model.place == PLACE || model.place == Place::Run && has_test(model)
 }
 
 pub fn address(model: &mut Model, text: &str, is_pasted: bool) -> Vec<Cmd> {
@@ -71,7 +59,7 @@ pub fn address(model: &mut Model, text: &str, is_pasted: bool) -> Vec<Cmd> {
     let state = State::of(model);
     let is_shown = |state: &State| state.sharing.link.as_deref() == Ok(text.trim_matches('#'));
     // Back from the gallery. The run may have an environment, which its link lacks.
-    if model.has_test() && model.place != Place::Run && state.is_some_and(is_shown) {
+    if has_test(model) && model.place != Place::Run && state.is_some_and(is_shown) {
         model.place = Place::Run;
         return vec![Cmd::ApplyTheme];
     }
@@ -150,11 +138,12 @@ fn file(model: &mut Model, name: String, bytes: Vec<u8>) -> Vec<Cmd> {
 }
 
 /// Opens the one module or recording among `files`. Several are refused, because a test has one
-/// module.
-pub fn several_files(model: &mut Model, mut files: Vec<(String, Vec<u8>)>) -> Vec<Cmd> {
-    files.retain(|(_, bytes)| binary_kind(bytes).is_some());
-    match files.pop() {
-        Some((name, bytes)) if files.is_empty() => file(model, name, bytes),
+/// module, and so is a program for an operating system.
+pub fn files(model: &mut Model, files: &[InputFile]) -> Vec<Cmd> {
+    let binaries = Vec::from_iter(files.iter().filter(|(_, bytes)| binary_kind(bytes).is_some()));
+    match binaries[..] {
+        [] => fail(model, both(words::NOT_A_MODULE), None, ""),
+        [&(name, bytes)] => file(model, name.into(), bytes.into()),
         _ => fail(model, both(words::ONE_AT_A_TIME), None, ""),
     }
 }

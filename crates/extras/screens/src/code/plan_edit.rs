@@ -4,7 +4,7 @@
 use splitbrain_base::lang::StaticText;
 use splitbrain_maelstrom::{Fault, FaultKind, Plan};
 
-use crate::tools::code::strings as words;
+use crate::code::strings as words;
 
 #[derive(Clone, Debug, PartialEq)]
 pub enum Act {

@@ -2,7 +2,7 @@
 
 use percent_encoding::{NON_ALPHANUMERIC, percent_decode_str, utf8_percent_encode};
 
-use crate::tools::code::work::Remembered;
+use crate::code::work::Remembered;
 
 const MODULES_MAX: usize = 8;
 const BYTES_MAX: usize = 128 << 20;

@@ -1,11 +1,11 @@
 //! The list of the modules that the browser remembers.
 
 use splitbrain_base::words;
+use splitbrain_page::ui::context::UiContext;
 use yew::prelude::*;
 
-use crate::tools::code::msg::CodeMsg;
-use crate::tools::code::work::Remembered;
-use crate::ui::context::UiContext;
+use crate::code::msg::CodeMsg;
+use crate::code::work::Remembered;
 
 words! {
     TITLE: "Remembered by this browser", "浏览器记住的模块";

@@ -6,20 +6,20 @@ use splitbrain_base::lang::StaticText;
 use splitbrain_code::words as test_words;
 use splitbrain_draw::memo::memo;
 use splitbrain_maelstrom::{Evidence, Verdict, Violation};
+use splitbrain_page::features::panels::checks::{class_and_word, icon};
+use splitbrain_page::state::msg::Msg;
+use splitbrain_page::state::settings::Layout;
+use splitbrain_page::ui::context::{RenderContext, UiContext};
+use splitbrain_page::ui::strings::sentences;
 use splitbrain_presentation::verdict::checks::Check;
 use splitbrain_sim::time::Time;
 use yew::prelude::*;
 
-use crate::features::panels::checks::{class_and_word, icon};
-use crate::state::msg::Msg;
-use crate::state::settings::Layout;
-use crate::tools::code::msg::CodeMsg;
-use crate::tools::code::state::{Note, State, TestRun};
-use crate::tools::code::statistics::statistics;
-use crate::tools::code::status::status;
-use crate::tools::code::{example, seeds, strings as words, styles};
-use crate::ui::context::{RenderContext, UiContext};
-use crate::ui::strings::sentences;
+use crate::code::msg::CodeMsg;
+use crate::code::state::{Note, State, TestRun};
+use crate::code::statistics::statistics;
+use crate::code::status::status;
+use crate::code::{example, seeds, strings as words, styles};
 
 /// The most characters of a message body shown as evidence. The linked event shows more.
 const BODY_CHARACTERS_MAX: usize = 300;

@@ -5,22 +5,24 @@ use std::rc::Rc;
 use splitbrain_base::lang::{Lang, LocalizedText};
 use splitbrain_code::TestPlayer;
 use splitbrain_maelstrom::{Plan, Trace};
+use splitbrain_page::features::notices::problems;
+use splitbrain_page::features::open::{reset_session, show_runs};
+use splitbrain_page::features::playback;
+use splitbrain_page::state::model::{Model, Run, RunSource};
+use splitbrain_page::state::msg::Cmd;
+use splitbrain_page::state::notices::Problem;
+use splitbrain_page::state::panels::{Tab, TimelineView};
+use splitbrain_page::state::selection::Selection;
+use splitbrain_page::state::tools::FaultMarks;
 use splitbrain_runner::worker::Job;
 use splitbrain_sim::time::Time;
 
-use crate::features::notices::problems;
-use crate::features::open::{reset_session, show_runs};
-use crate::features::playback;
-use crate::state::model::{Model, Run, RunSource};
-use crate::state::msg::Cmd;
-use crate::state::notices::Problem;
-use crate::state::panels::TimelineView;
-use crate::state::selection::Selection;
-use crate::tools::code::form::Form;
-use crate::tools::code::state::{History, Note, Pending, Playhead, Sharing, Stage, State, TestRun};
-use crate::tools::code::strings::{self as words, both};
-use crate::tools::code::work::{Channel, Command, Failure, Module, Outcome, Task};
-use crate::tools::code::{open, share};
+use crate::code::diagram::fault_marks;
+use crate::code::form::Form;
+use crate::code::state::{History, Note, Pending, Playhead, Sharing, Stage, State, TestRun};
+use crate::code::strings::{self as words, both};
+use crate::code::work::{Channel, Command, Failure, Module, Outcome, Task};
+use crate::code::{INFO, has_test, open, share};
 
 /// The file name stem of a test's saved pictures and exports.
 const FILE_STEM: &str = "test";
@@ -115,7 +117,7 @@ pub fn finished(model: &mut Model, result: Result<Outcome, Failure>) -> Vec<Cmd>
             replayed(model, recording, job, trace)
         }
         // The user did not ask for this module, and the recording plays without it.
-        (Some(Stage::Loading { is_recalled: true, .. }), Err(_)) if model.has_test() => Vec::new(),
+        (Some(Stage::Loading { is_recalled: true, .. }), Err(_)) if has_test(model) => Vec::new(),
         (Some(stage), Err(failure)) => report(model, &stage, &failure),
         _ => Vec::new(),
     }
@@ -205,14 +207,20 @@ fn show(model: &mut Model, shown: TestRun, playhead: Playhead) -> Vec<Cmd> {
     let opening = player.first_moment();
     let was_at = model.run().map(|run| run.playhead.time).unwrap_or_default();
     let until = Time(shown.trace.events.last().map_or(0, |event| event.time_us).max(1_000));
-    let mut run =
-        Run::imported(RunSource::Test, Box::new(player), FILE_STEM, &shown.job.program.path, until);
+    let mut run = Run::imported(
+        RunSource::Tool(&INFO),
+        Box::new(player),
+        FILE_STEM,
+        &shown.job.program.path,
+        until,
+    );
     // Figures and paper have no panel, and show the verdict as the run's summary.
     let [en, zh] =
         [Lang::En, Lang::Zh].map(|lang| words::summary(&shown.trace.report.verdict, lang));
     Rc::make_mut(&mut run.scenario).story.summary = LocalizedText { en, zh };
     let dialog = model.dialog.take();
     show_runs(model, vec![run], was_at.min(until));
+    model.run_states.insert(FaultMarks(fault_marks));
     let has_start = before.is_none() && model.options.start.is_some();
     let mut cmds = vec![Command::Cancel(Channel::Record).into(), Cmd::ApplyTheme];
     match before {
@@ -226,6 +234,8 @@ fn show(model: &mut Model, shown: TestRun, playhead: Playhead) -> Vec<Cmd> {
         None => {
             model.panels.timeline_view = TimelineView::Diagram;
             cmds.extend(reset_session(model, None));
+            // A test has no notes, so its events come first.
+            model.panels.tab = Tab::Events;
         }
     }
     match playhead {

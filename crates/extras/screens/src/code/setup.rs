@@ -1,20 +1,20 @@
 //! The page of a test that has no run yet: it asks for a module, or for the options.
 
+use splitbrain_page::features::notices::banner::banner;
+use splitbrain_page::features::panels::header;
+use splitbrain_page::state::model::Model;
+use splitbrain_page::state::msg::Msg;
+use splitbrain_page::state::options::Layer;
+use splitbrain_page::ui::context::UiContext;
+use splitbrain_page::ui::strings::{self, sentences};
 use splitbrain_runner::worker::Job;
 use yew::prelude::*;
 
-use crate::features::notices::banner::banner;
-use crate::features::panels::header::{self};
-use crate::state::model::Model;
-use crate::state::msg::Msg;
-use crate::state::options::Layer;
-use crate::tools::code::form_view::options_form;
-use crate::tools::code::state::State;
-use crate::tools::code::status::status;
-use crate::tools::code::work::Module;
-use crate::tools::code::{address, example, remembered_list, strings as words, styles};
-use crate::ui::context::UiContext;
-use crate::ui::strings::{self, sentences};
+use crate::code::form_view::options_form;
+use crate::code::state::State;
+use crate::code::status::status;
+use crate::code::work::Module;
+use crate::code::{address, example, remembered_list, strings as words, styles};
 
 const BUILD_COMMANDS: [(&str, &str); 2] = [
     ("Go", "GOOS=wasip1 GOARCH=wasm go build -o node.wasm"),

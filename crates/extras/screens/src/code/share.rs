@@ -2,21 +2,21 @@
 
 use splitbrain_base::lang::LocalizedText;
 use splitbrain_code::link::{self, TestLink};
+use splitbrain_page::features::sharing::embeds::{Copyable, copyable};
+use splitbrain_page::state::model::Model;
+use splitbrain_page::state::msg::Cmd;
+use splitbrain_page::state::sharing::ExportMsg;
+use splitbrain_page::ui::context::UiContext;
 use splitbrain_runner::command_line;
 use splitbrain_runner::worker::Job;
 use splitbrain_scenario::link::PAYLOAD_BYTES_MAX;
 use yew::prelude::*;
 
-use crate::features::sharing::embeds::{Copyable, copyable};
-use crate::state::model::Model;
-use crate::state::msg::Cmd;
-use crate::state::sharing::ExportMsg;
-use crate::tools::code::msg::CodeMsg;
-use crate::tools::code::runs;
-use crate::tools::code::state::{State, TestRun};
-use crate::tools::code::strings::{self as words, both};
-use crate::tools::code::work::{Channel, Command, Failure, Outcome, Task};
-use crate::ui::context::UiContext;
+use crate::code::msg::CodeMsg;
+use crate::code::runs;
+use crate::code::state::{State, TestRun};
+use crate::code::strings::{self as words, both};
+use crate::code::work::{Channel, Command, Failure, Outcome, Task};
 
 /// The payload of the link to the shown run, or to the test that waits for its module.
 pub fn link(model: &Model) -> Result<String, LocalizedText> {

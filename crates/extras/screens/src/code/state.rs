@@ -5,14 +5,14 @@ use std::rc::Rc;
 use splitbrain_base::lang::LocalizedText;
 use splitbrain_code::link::TestLink;
 use splitbrain_maelstrom::{Plan, Trace, Verdict};
+use splitbrain_page::state::model::Model;
 use splitbrain_runner::Invocation;
 use splitbrain_runner::worker::{Job, Progress};
 
-use crate::state::model::Model;
-use crate::tools::code::fault_draft::FaultDraft;
-use crate::tools::code::form::Form;
-use crate::tools::code::seeds::Seeds;
-use crate::tools::code::work::{Build, Module, Remembered};
+use crate::code::fault_draft::FaultDraft;
+use crate::code::form::Form;
+use crate::code::seeds::Seeds;
+use crate::code::work::{Build, Module, Remembered};
 
 #[derive(Default)]
 pub struct State {
@@ -147,11 +147,11 @@ impl Default for Sharing {
 
 impl State {
     pub fn of(model: &Model) -> Option<&State> {
-        model.code.as_ref()?.downcast_ref()
+        model.tool_states.get()
     }
 
     pub fn of_mut(model: &mut Model) -> Option<&mut State> {
-        model.code.as_mut()?.downcast_mut()
+        model.tool_states.get_mut()
     }
 
     pub fn pending(&self) -> Option<&Pending> {

@@ -2,12 +2,12 @@
 
 use splitbrain_base::lang::StaticText;
 use splitbrain_maelstrom::Latencies;
+use splitbrain_page::ui::strings::sentences;
 use splitbrain_sim::time::Time;
 use yew::prelude::*;
 
-use crate::tools::code::results::ShownProps;
-use crate::tools::code::strings as words;
-use crate::ui::strings::sentences;
+use crate::code::results::ShownProps;
+use crate::code::strings as words;
 
 pub fn statistics(ShownProps { ui, shown }: &ShownProps) -> Html {
     let report = &shown.trace.report;

@@ -1,12 +1,12 @@
 //! What the page is waiting for, and the button that stops it.
 
+use splitbrain_page::ui::context::UiContext;
+use splitbrain_page::ui::strings;
 use yew::prelude::*;
 
-use crate::tools::code::msg::CodeMsg;
-use crate::tools::code::state::{Stage, State};
-use crate::tools::code::{example, strings as words};
-use crate::ui::context::UiContext;
-use crate::ui::strings;
+use crate::code::msg::CodeMsg;
+use crate::code::state::{Stage, State};
+use crate::code::{example, strings as words};
 
 pub fn status(ui: &UiContext, state: &State) -> Html {
     let Some(work) = &state.work else { return Html::default() };

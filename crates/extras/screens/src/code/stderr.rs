@@ -4,17 +4,17 @@ use std::rc::Rc;
 
 use splitbrain_draw::memo::memo;
 use splitbrain_maelstrom::{Trace, TraceEffect};
+use splitbrain_page::state::playback::PlaybackMsg;
+use splitbrain_page::state::selection::SelectionMsg;
+use splitbrain_page::ui::context::{RenderContext, UiContext};
+use splitbrain_page::ui::controls::reveal::reveal;
+use splitbrain_page::ui::strings::{self, sentences};
 use splitbrain_sim::time::Time;
 use yew::prelude::*;
 
-use crate::state::playback::PlaybackMsg;
-use crate::state::selection::SelectionMsg;
-use crate::tools::code::msg::CodeMsg;
-use crate::tools::code::state::{State, TestRun};
-use crate::tools::code::{strings as words, styles};
-use crate::ui::context::{RenderContext, UiContext};
-use crate::ui::controls::reveal::reveal;
-use crate::ui::strings::{self, sentences};
+use crate::code::msg::CodeMsg;
+use crate::code::state::{State, TestRun};
+use crate::code::{strings as words, styles};
 
 /// The most rows listed on each side of the playhead.
 const ROWS_AROUND: usize = 30;

@@ -4,10 +4,9 @@ use splitbrain_base::lang::{Lang, LocalizedText, StaticText};
 use splitbrain_base::{localized, text, words};
 use splitbrain_code::words::{verdict_title, violation_title};
 use splitbrain_maelstrom::{Fault, Nemesis, Verdict};
+use splitbrain_page::ui::strings::sentences::act_on;
 use splitbrain_runner::Invocation;
 use splitbrain_runner::worker::Job;
-
-use crate::ui::strings::sentences::act_on;
 
 // The page without a run.
 words! {

@@ -3,22 +3,24 @@
 use splitbrain_base::lang::StaticText;
 use splitbrain_draw::memo::{memo, memo_with_hooks};
 use splitbrain_maelstrom::FaultKind;
+use splitbrain_page::features::edits::undo;
+use splitbrain_page::features::selection::strings as tool_words;
+use splitbrain_page::features::selection::toolbar::{
+    Entry, RESTART, ToolLine, heal_all, hint_line,
+};
+use splitbrain_page::state::panels::Dropdown;
+use splitbrain_page::state::selection::{Menu, Point, Selection, SelectionMsg, Tool};
+use splitbrain_page::ui::context::{RenderContext, UiContext};
+use splitbrain_page::ui::controls::icon::Icon;
+use splitbrain_page::ui::strings;
 use yew::functional::Hook;
 use yew::prelude::*;
 
-use crate::features::edits::undo;
-use crate::features::selection::strings as tool_words;
-use crate::features::selection::toolbar::{Entry, RESTART, ToolLine, heal_all, hint_line};
-use crate::state::panels::Dropdown;
-use crate::state::selection::{Menu, Point, Selection, SelectionMsg, Tool};
-use crate::tools::code::injection::{CLOCK_JUMP_MS, SLOW_LINK_MS, SLOW_STEP_MS, has_tools};
-use crate::tools::code::msg::CodeMsg;
-use crate::tools::code::plan_edit::{Act, applies_at};
-use crate::tools::code::state::State;
-use crate::tools::code::strings as words;
-use crate::ui::context::{RenderContext, UiContext};
-use crate::ui::controls::icon::Icon;
-use crate::ui::strings;
+use crate::code::injection::{CLOCK_JUMP_MS, SLOW_LINK_MS, SLOW_STEP_MS, has_tools};
+use crate::code::msg::CodeMsg;
+use crate::code::plan_edit::{Act, applies_at};
+use crate::code::state::State;
+use crate::code::strings as words;
 
 const SHOWN: [Entry; 3] = [
     (Tool::Crash, Icon::Crash, strings::CRASH),

@@ -2,26 +2,26 @@
 
 use std::rc::Rc;
 
+use splitbrain_page::features::notices::update::refuse_edit;
+use splitbrain_page::features::selection;
+use splitbrain_page::state::model::Model;
+use splitbrain_page::state::msg::Cmd;
+use splitbrain_page::state::panels::Tab;
 use splitbrain_runner::worker::Job;
 
-use crate::features::notices::update::refuse_edit;
-use crate::features::selection;
-use crate::state::model::Model;
-use crate::state::msg::{Cmd, Opaque};
-use crate::state::panels::Tab;
-use crate::tools::code::fault_draft::FaultDraft;
-use crate::tools::code::form::Form;
-use crate::tools::code::msg::CodeMsg;
-use crate::tools::code::state::{Playhead, State, is_editable};
-use crate::tools::code::work::{Channel, Command, Event};
-use crate::tools::code::{injection, open, runs, seeds, share};
+use crate::code::fault_draft::FaultDraft;
+use crate::code::form::Form;
+use crate::code::msg::CodeMsg;
+use crate::code::state::{Playhead, State, is_editable};
+use crate::code::work::{Channel, Command, Event};
+use crate::code::{injection, is_testing, open, runs, seeds, share};
 
-pub fn update(model: &mut Model, msg: &Opaque) -> Vec<Cmd> {
-    match msg.get::<CodeMsg>() {
-        Some(msg) if model.is_testing() => handle_msg(model, msg.clone()),
+pub fn update(model: &mut Model, msg: &CodeMsg) -> Vec<Cmd> {
+    if !is_testing(model) {
         // The user has left the test, but its workers are still running.
-        _ => vec![Command::CancelAll.into()],
+        return vec![Command::CancelAll.into()];
     }
+    handle_msg(model, msg.clone())
 }
 
 pub fn edit(model: &mut Model, change: fn(&mut Model) -> Vec<Cmd>) -> Vec<Cmd> {

@@ -4,10 +4,10 @@
 use std::rc::Rc;
 
 use splitbrain_maelstrom::Trace;
+use splitbrain_page::shell::store::effect::{self, Effect};
+use splitbrain_page::state::msg::Cmd;
 use splitbrain_runner::Row;
 use splitbrain_runner::worker::{Job, Progress};
-
-use crate::state::msg::{Cmd, Opaque};
 
 /// How long a worker that runs a module may send nothing before it is terminated.
 pub const SILENCE_MAX_MS: u32 = 30_000;
@@ -178,8 +178,15 @@ impl Event {
     }
 }
 
+impl Effect for Command {
+    #[cfg(all(browser, not(test)))]
+    fn run(&self, store: &Rc<splitbrain_page::shell::store::Store>) {
+        crate::code::browser::run(store, self);
+    }
+}
+
 impl From<Command> for Cmd {
     fn from(command: Command) -> Cmd {
-        Cmd::Code(Opaque::new(command))
+        effect::command(command)
     }
 }

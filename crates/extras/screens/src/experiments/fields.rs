@@ -2,14 +2,14 @@
 //! invalid.
 
 use splitbrain_base::lang::{LocalizedText, StaticText};
+use splitbrain_page::ui::context::UiContext;
+use splitbrain_page::ui::strings::sentences;
 use splitbrain_presentation::player::ClusterInfo;
 use yew::prelude::*;
 
-use crate::state::experiments::{ExperimentMsg, Field};
-use crate::tools::experiments::form::{Form, key_of};
-use crate::tools::experiments::strings as words;
-use crate::ui::context::UiContext;
-use crate::ui::strings::sentences;
+use crate::experiments::form::{Form, key_of};
+use crate::experiments::msg::{ExperimentMsg, Field};
+use crate::experiments::strings as words;
 
 const MISTAKE_ID: &str = "experiment-mistake";
 /// The most requests or faults of the scenario that have a row each.

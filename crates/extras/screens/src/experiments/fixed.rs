@@ -7,13 +7,13 @@ use splitbrain_experiment::fixed::Fixed;
 use splitbrain_experiment::tied;
 use splitbrain_experiment::vary::{Variable, VariableKind};
 use splitbrain_experiment_runs::set_fixed;
+use splitbrain_page::features::notices::problems::sentence;
 use yew::prelude::*;
 
-use crate::features::notices::problems::sentence;
-use crate::state::experiments::Field;
-use crate::tools::experiments::fields::Fields;
-use crate::tools::experiments::form::{Form, Mistake, key_of, ungrouped};
-use crate::tools::experiments::{strings as words, values};
+use crate::experiments::fields::Fields;
+use crate::experiments::form::{Form, Mistake, key_of, ungrouped};
+use crate::experiments::msg::Field;
+use crate::experiments::{strings as words, values};
 
 impl Form {
     /// Enters `text` in a row. `Err` names a chunk that must be downloaded first.

@@ -17,6 +17,8 @@ use splitbrain_experiment::statistics::Statistic;
 use splitbrain_experiment::valid::ValidExperiment;
 use splitbrain_experiment::vary::{Variable, VariableKind};
 use splitbrain_experiment_runs::{ExperimentDecoding, validate_experiment, variables};
+use splitbrain_page::features::notices::problems::sentence;
+use splitbrain_page::state::options::parse_ms;
 use splitbrain_presentation::measures::{Measure, Unit};
 use splitbrain_presentation::player::ClusterInfo;
 use splitbrain_scenario::comparison;
@@ -26,10 +28,8 @@ use splitbrain_sim::fault::{Fault, TimedFault};
 use splitbrain_sim::time::Time;
 use splitbrain_sim::world::network::Latency;
 
-use crate::features::notices::problems::sentence;
-use crate::state::experiments::Field;
-use crate::state::options::parse_ms;
-use crate::tools::experiments::{strings as words, values};
+use crate::experiments::msg::Field;
+use crate::experiments::{strings as words, values};
 
 /// The largest number that a link takes for a time in milliseconds.
 const NUMBER_MAX: u32 = 1_000_000_000;

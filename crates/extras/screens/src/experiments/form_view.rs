@@ -11,6 +11,7 @@ use splitbrain_experiment::regions::Regions;
 use splitbrain_experiment::statistics::Statistic;
 use splitbrain_experiment::vary::VariableKind;
 use splitbrain_experiment::{regions, roles};
+use splitbrain_page::ui::context::UiContext;
 use splitbrain_presentation::cluster::cluster_info::ClusterNode;
 use splitbrain_presentation::measures::Measure;
 use splitbrain_presentation::text::fault_words::describe;
@@ -20,12 +21,11 @@ use splitbrain_sim::fault::TimedFault;
 use splitbrain_sim::time::Time;
 use yew::prelude::*;
 
-use crate::state::experiments::{ExperimentMsg, Field};
-use crate::tools::experiments::fields::{Fields, Offer, rows, select};
-use crate::tools::experiments::form::{Form, faults, leader_faults};
-use crate::tools::experiments::state::Same;
-use crate::tools::experiments::{fixed, strings as words, values};
-use crate::ui::context::UiContext;
+use crate::experiments::fields::{Fields, Offer, rows, select};
+use crate::experiments::form::{Form, faults, leader_faults};
+use crate::experiments::msg::{ExperimentMsg, Field};
+use crate::experiments::state::Same;
+use crate::experiments::{fixed, strings as words, values};
 
 /// The form's props. It is memoised on them, so that arriving results don't disturb typing.
 #[derive(PartialEq)]

@@ -12,12 +12,12 @@ use splitbrain_experiment::table::Batch;
 use splitbrain_experiment::tuner::Tuner;
 use splitbrain_experiment::valid::ValidExperiment;
 use splitbrain_experiment_runs::run_measurement;
+use splitbrain_page::features::notices::problems::sentence;
+use splitbrain_page::state::script::Script;
 use splitbrain_presentation::dyn_protocol::DynProtocol;
 use splitbrain_presentation::measures::{Measure, Measurement, Row};
 
-use crate::features::notices::problems::sentence;
-use crate::state::script::Script;
-use crate::tools::experiments::strings as words;
+use crate::experiments::strings as words;
 
 /// The target duration of a batch: long enough to amortise messaging, and short enough for a live
 /// plot.

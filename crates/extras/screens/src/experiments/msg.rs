@@ -1,38 +1,11 @@
-//! The state and messages of experiments, as far as the first download needs them.
+//! The messages of experiments, and their command.
 
-use std::any::Any;
-
-use splitbrain_base::lang::LocalizedText;
 use splitbrain_experiment::plot::{Mark, PlotKind};
 use splitbrain_experiment::statistics::Statistic;
-use splitbrain_experiment_runs::Repetition;
-use splitbrain_scenario::text::Diagnostic;
+use splitbrain_page::shell::store::effect::{self, Effect};
+use splitbrain_page::state::msg::{Cmd, Msg, Opaque};
 
-use crate::state::model::Model;
-
-/// Returns the experiment that repeats the open run's text, or the step that it can't repeat.
-pub type RepeatText = fn(&Model) -> Option<Result<Repetition, Diagnostic>>;
-
-#[derive(Default)]
-pub struct Experiments {
-    /// The state of the chunk `experiment`, type-erased; `None` until an experiment is opened.
-    pub state: Option<Box<dyn Any>>,
-    pub shown: ShownExperiment,
-    /// The height in CSS pixels that the figure needs; `None` until it is drawn.
-    pub height: Option<u32>,
-}
-
-/// What the address bar, the Share dialog and scripts know of the experiment.
-#[derive(Default)]
-pub struct ShownExperiment {
-    pub link: String,
-    pub title: LocalizedText,
-    /// The number of plotted runs that are finished, out of `total`.
-    pub done: u64,
-    pub total: u64,
-    /// Whether runs are still to come, the tuner's included.
-    pub is_running: bool,
-}
+use crate::experiments::INFO;
 
 /// The view of the run that the page goes to when the user leaves Experiments.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -46,8 +19,6 @@ pub enum Exit {
 
 #[derive(Clone, Debug, PartialEq)]
 pub enum ExperimentMsg {
-    /// The user went from the open run to its experiment.
-    Entered,
     /// The user went from the experiment to its scenario.
     Left {
         to: Exit,
@@ -92,6 +63,12 @@ pub enum ExperimentMsg {
     },
 }
 
+impl From<ExperimentMsg> for Msg {
+    fn from(msg: ExperimentMsg) -> Msg {
+        Msg::Tool { id: INFO.id, msg: Opaque::new(msg) }
+    }
+}
+
 /// A field of the experiment's form. An index is that of the field's row in its list.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Field {
@@ -123,4 +100,20 @@ pub enum Field {
     ConstraintStatistic(usize),
     Relation(usize),
     Bound(usize),
+}
+
+/// Gives the workers the runs of the open experiment, or lets them rest if there is none.
+pub struct RunExperiment;
+
+impl Effect for RunExperiment {
+    #[cfg(all(browser, not(test)))]
+    fn run(&self, store: &std::rc::Rc<splitbrain_page::shell::store::Store>) {
+        crate::experiments::browser::pool::run_experiment(std::rc::Rc::downgrade(store));
+    }
+}
+
+impl From<RunExperiment> for Cmd {
+    fn from(run: RunExperiment) -> Cmd {
+        effect::command(run)
+    }
 }

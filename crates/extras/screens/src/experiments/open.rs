@@ -15,6 +15,14 @@ use splitbrain_experiment_runs::{
     ExperimentDecoding, Repetition, decode_experiment, experiment_of, read_experiment,
     resolve_roles, run_measurement, validate_experiment,
 };
+use splitbrain_page::features::edits::run_length;
+use splitbrain_page::features::notices::problems;
+use splitbrain_page::features::open::{fail, open_fresh, show_runs};
+use splitbrain_page::features::playback;
+use splitbrain_page::state::document::Document;
+use splitbrain_page::state::model::{Model, Place};
+use splitbrain_page::state::msg::{Cmd, Outcome, PageCmd};
+use splitbrain_page::state::notices::Problem;
 use splitbrain_presentation::measures::{Period, Unit};
 use splitbrain_scenario::link;
 use splitbrain_scenario::scenario::Scenario;
@@ -23,16 +31,9 @@ use splitbrain_scenario::typed::link_fixes_length;
 use splitbrain_scenario::validate::ValidScenario;
 use splitbrain_sim::time::Time;
 
-use crate::features::edits::run_length;
-use crate::features::notices::problems;
-use crate::features::open::{fail, open_fresh, show_runs};
-use crate::features::playback;
-use crate::state::document::Document;
-use crate::state::experiments::Exit;
-use crate::state::model::{Model, Place};
-use crate::state::msg::{Cmd, Outcome, PageCmd};
-use crate::state::notices::Problem;
-use crate::tools::experiments::state::State;
+use crate::experiments::msg::{Exit, RunExperiment};
+use crate::experiments::state::State;
+use crate::experiments::{INFO, PLACE};
 
 /// The page waits while a point's run is measured again, so it gives up on a very long one.
 const REMEASURED_SLICES_MAX: u32 = 200;
@@ -75,22 +76,21 @@ fn run_with_roles(model: &mut Model, payload: &str) -> Outcome {
 
 /// Shows an experiment in place of the present run or experiment.
 pub fn show(model: &mut Model, experiment: ValidExperiment) -> Vec<Cmd> {
-    match State::of_mut(model) {
-        Some(state) => state.switch_to(experiment),
-        None => {
-            model.experiments.state = Some(Box::new(State::new(experiment, !model.options.embed)));
+    let state = match model.tool_states.take::<State>() {
+        Some(mut state) => {
+            state.switch_to(experiment);
+            state
         }
-    }
-    model.experiments.shown = State::of(model).map(State::shown).unwrap_or_default();
-    let mut cmds = vec![Cmd::ApplyTheme, Cmd::RunExperiment];
-    if std::mem::replace(&mut model.place, Place::Experiment) != Place::Experiment {
+        None => State::new(experiment, !model.options.embed),
+    };
+    model.tool_states.insert(state.shown());
+    model.tool_states.insert(state);
+
+    let mut cmds = vec![Cmd::ApplyTheme, RunExperiment.into()];
+    if model.place != PLACE {
         cmds.push(Cmd::ScrollToTop);
     }
-    model.playback.pause();
-    model.imported_trace = None;
-    model.panels.dropdown = None;
-    model.notices.problem = None;
-    model.notices.banner = None;
+    model.show_screen(&INFO);
     model.edits = Default::default();
     model.story.reset(None);
     show_runs(model, Vec::new(), Time::ZERO);
@@ -157,7 +157,7 @@ pub fn enter_written(model: &mut Model, repetition: Result<Repetition, Diagnosti
         }
     };
     let cmds = enter(model, Some(link));
-    if model.place == Place::Experiment {
+    if model.place == PLACE {
         model.notices.banner =
             notes.into_iter().reduce(|all, note| all.and(note.message)).map(|it| it.message);
     }
@@ -299,7 +299,7 @@ fn open_run(model: &mut Model, scenario: ValidScenario) -> Vec<Cmd> {
     let payload = link::encode(&scenario, None, &catalog::protocols()).unwrap_or_default();
     let mut cmds = open_fresh(model, scenario, None);
     if model.place == Place::Run {
-        cmds.extend([Cmd::ShowPayload { payload, push: true }, Cmd::RunExperiment]);
+        cmds.extend([Cmd::ShowPayload { payload, push: true }, RunExperiment.into()]);
     }
     cmds
 }

@@ -5,29 +5,28 @@ use splitbrain_draw::memo::{memo, memo_with_hooks};
 use splitbrain_draw::surface::use_size;
 use splitbrain_experiment::limits::{RUNS_MAX, TOTAL_RUNS_MAX};
 use splitbrain_experiment::tuner::Tuner;
+use splitbrain_page::features::notices::banner::banner;
+use splitbrain_page::features::open::GALLERY;
+use splitbrain_page::features::panels::header;
+use splitbrain_page::state::model::{Dialog, Model};
+use splitbrain_page::state::msg::Msg;
+use splitbrain_page::state::options::Layer;
+use splitbrain_page::state::settings::Layout;
+use splitbrain_page::ui::context::UiContext;
+use splitbrain_page::ui::platform::ROOT;
+use splitbrain_page::ui::strings;
 use yew::functional::Hook;
 use yew::prelude::*;
 
-use crate::features::notices::banner::banner;
-use crate::features::open::GALLERY;
-use crate::features::panels::header;
-use crate::state::experiments::Exit;
-use crate::state::experiments::{ExperimentMsg, Field};
-use crate::state::model::{Dialog, Model};
-use crate::state::msg::Msg;
-use crate::state::options::Layer;
-use crate::state::settings::Layout;
-use crate::tools::experiments::form_view::{FormProps, form};
-use crate::tools::experiments::job::{Job, Stage, Status};
-use crate::tools::experiments::plots::{FIRST_PLOT, all_plots, band, one_plot};
-use crate::tools::experiments::run_panel::{failed_runs, open_button, selected_run, summary};
-use crate::tools::experiments::state::State;
-use crate::tools::experiments::strings as words;
-use crate::tools::experiments::tuner_panel::tuner_panel;
-use crate::tools::experiments::way_back::styles;
-use crate::ui::context::UiContext;
-use crate::ui::platform::ROOT;
-use crate::ui::strings;
+use crate::experiments::form_view::{FormProps, form};
+use crate::experiments::job::{Job, Stage, Status};
+use crate::experiments::msg::{Exit, ExperimentMsg, Field};
+use crate::experiments::plots::{FIRST_PLOT, all_plots, band, one_plot};
+use crate::experiments::run_panel::{failed_runs, open_button, selected_run, summary};
+use crate::experiments::state::{State, shown};
+use crate::experiments::tuner_panel::tuner_panel;
+use crate::experiments::way_back::styles;
+use crate::experiments::{INFO, strings as words};
 
 /// The pixels that a figure needs for its borders, and because measured sizes are rounded down.
 const FIGURE_SLACK: u32 = 4;
@@ -92,12 +91,12 @@ fn top(ui: &UiContext, model: &Model, state: &State) -> Html {
         <div class="crumb">
             <a class="protocol" href={format!("#{GALLERY}")}>{ ui.t(state.form.protocol) }</a>
             <span class="chevron" aria-hidden="true">{ "›" }</span>
-            <b>{ ui.localized(&model.experiments.shown.title) }</b>
+            <b>{ ui.localized(&shown(model).title) }</b>
         </div>
     };
     let controls = html! {
         if model.settings.layout != Layout::Narrow {
-            <div class="modes">{ header::modes(ui, header::Mode::Experiments) }</div>
+            <div class="modes">{ header::modes(ui, header::Mode::Tool(INFO.id)) }</div>
         }
     };
     let action = header::share(ui, model.settings.layout);
@@ -158,7 +157,7 @@ fn intro(ui: &UiContext, model: &Model, state: &State) -> Html {
     });
     html! {
         <>
-            <h1>{ ui.localized(&model.experiments.shown.title) }</h1>
+            <h1>{ ui.localized(&shown(model).title) }</h1>
             <p>{ ui.t(text) }</p>
         </>
     }
@@ -274,7 +273,7 @@ fn figure(ui: &UiContext, model: &Model, state: &State) -> Html {
 
     let body = html! {
         <>
-            <h1 class="hidden">{ ui.localized(&model.experiments.shown.title) }</h1>
+            <h1 class="hidden">{ ui.localized(&shown(model).title) }</h1>
             { one_plot(ui, state, is_player) }
             if is_player {
                 { band(ui, state) }
@@ -331,7 +330,7 @@ fn use_measured(props: &FigureProps) -> Html {
 }
 
 fn open_full(ui: &UiContext, model: &Model) -> Html {
-    let href = format!("{}#{}", ui.platform.address(), model.experiments.shown.link);
+    let href = format!("{}#{}", ui.platform.address(), shown(model).link);
     html! {
         <a class="open-full" {href} target="_blank" rel="noopener">{ ui.t(strings::OPEN_FULL) }</a>
     }

@@ -2,17 +2,17 @@
 
 use splitbrain_base::lang::StaticText;
 use splitbrain_experiment::plot::PlotKind;
+use splitbrain_page::ui::context::UiContext;
+use splitbrain_page::ui::controls::choices::{Choice, segmented};
+use splitbrain_page::ui::strings::sentences::act_on;
 use splitbrain_plots::Plot;
 use yew::prelude::*;
 
-use crate::state::experiments::ExperimentMsg;
-use crate::tools::experiments::job::Status;
-use crate::tools::experiments::run_panel::{headline, notes};
-use crate::tools::experiments::state::State;
-use crate::tools::experiments::strings as words;
-use crate::ui::context::UiContext;
-use crate::ui::controls::choices::{Choice, segmented};
-use crate::ui::strings::sentences::act_on;
+use crate::experiments::job::Status;
+use crate::experiments::msg::ExperimentMsg;
+use crate::experiments::run_panel::{headline, notes};
+use crate::experiments::state::State;
+use crate::experiments::strings as words;
 
 /// The id of the element around the first plot.
 pub const FIRST_PLOT: &str = "first-plot";

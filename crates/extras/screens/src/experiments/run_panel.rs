@@ -5,14 +5,14 @@ use splitbrain_base::localized;
 use splitbrain_experiment::numbers::{self, capitalized};
 use splitbrain_experiment::plot::Mark;
 use splitbrain_experiment::summary::{SettingSummary, Share};
+use splitbrain_page::features::notices::problems::sentence;
+use splitbrain_page::ui::context::UiContext;
 use splitbrain_presentation::measures::Unit;
 use yew::prelude::*;
 
-use crate::features::notices::problems::sentence;
-use crate::state::experiments::ExperimentMsg;
-use crate::tools::experiments::state::State;
-use crate::tools::experiments::strings as words;
-use crate::ui::context::UiContext;
+use crate::experiments::msg::ExperimentMsg;
+use crate::experiments::state::State;
+use crate::experiments::strings as words;
 
 pub fn selected_run(ui: &UiContext, state: &State) -> Html {
     html! {

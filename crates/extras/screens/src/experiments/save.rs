@@ -5,13 +5,13 @@ use splitbrain_draw::figure::WIDTH;
 use splitbrain_experiment::csv;
 use splitbrain_experiment::experiment::Experiment;
 use splitbrain_experiment::plot::PlotKind;
+use splitbrain_page::features::sharing::exports::refuse;
+use splitbrain_page::state::model::Model;
+use splitbrain_page::state::msg::Cmd;
 use splitbrain_plots::PlotFigure;
 use splitbrain_scenario::link::comments::without_comments;
 
-use crate::features::sharing::exports::refuse;
-use crate::state::model::Model;
-use crate::state::msg::Cmd;
-use crate::tools::experiments::state::State;
+use crate::experiments::state::State;
 
 pub fn table(state: &State) -> Vec<Cmd> {
     let job = state.job.borrow();

@@ -1,13 +1,13 @@
 //! Sharing an experiment: as a link, or as a figure for another page.
 
+use splitbrain_page::features::sharing::embeds::{Copyable, EmbedsProps, copyable, embeds, qr};
+use splitbrain_page::features::sharing::link_tab::cautions;
+use splitbrain_page::features::sharing::strings as words;
+use splitbrain_page::state::sharing::Copied;
+use splitbrain_page::ui::context::UiContext;
 use yew::prelude::*;
 
-use crate::features::sharing::embeds::{Copyable, EmbedsProps, copyable, embeds, qr};
-use crate::features::sharing::link_tab::cautions;
-use crate::features::sharing::strings as words;
-use crate::state::experiments::ShownExperiment;
-use crate::state::sharing::Copied;
-use crate::ui::context::UiContext;
+use crate::experiments::state::ShownExperiment;
 
 pub fn share_experiment(
     ui: &UiContext,

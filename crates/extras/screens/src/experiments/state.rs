@@ -11,16 +11,16 @@ use splitbrain_experiment::plot::{Mark, PlotData, PlotKind};
 use splitbrain_experiment::statistics::Statistic;
 use splitbrain_experiment::summary::Summary;
 use splitbrain_experiment::valid::ValidExperiment;
+use splitbrain_page::state::document::Document;
+use splitbrain_page::state::edits::EditHistory;
+use splitbrain_page::state::model::Model;
 use splitbrain_presentation::measures::Period;
 use splitbrain_scenario::validate::ValidScenario;
 
-use crate::state::document::Document;
-use crate::state::edits::EditHistory;
-use crate::state::experiments::ShownExperiment;
-use crate::state::model::{Model, Place};
-use crate::tools::experiments::form::Form;
-use crate::tools::experiments::job::{Job, SharedJob, Status};
-use crate::tools::experiments::story::Story;
+use crate::experiments::PLACE;
+use crate::experiments::form::Form;
+use crate::experiments::job::{Job, SharedJob, Status};
+use crate::experiments::story::Story;
 
 /// Limits on the results cached for the browser's Back button: the number of experiments, and their
 /// total number of runs.
@@ -49,6 +49,32 @@ impl<T> Deref for Same<T> {
         &self.0
     }
 }
+
+/// What the address bar, the Share dialog and scripts know of the experiment.
+pub struct ShownExperiment {
+    pub link: String,
+    pub title: LocalizedText,
+    /// The number of plotted runs that are finished, out of `total`.
+    pub done: u64,
+    pub total: u64,
+    /// Whether runs are still to come, the tuner's included.
+    pub is_running: bool,
+}
+
+/// The experiment as it was last published; an empty one before the first.
+pub fn shown(model: &Model) -> &ShownExperiment {
+    static NONE: ShownExperiment = ShownExperiment {
+        link: String::new(),
+        title: LocalizedText { en: String::new(), zh: String::new() },
+        done: 0,
+        total: 0,
+        is_running: false,
+    };
+    model.tool_states.get().unwrap_or(&NONE)
+}
+
+/// The height in CSS pixels that the figure needs, once it is drawn.
+pub struct FigureHeight(pub u32);
 
 pub(super) struct State {
     pub job: SharedJob,
@@ -109,11 +135,11 @@ impl State {
     }
 
     pub fn of(model: &Model) -> Option<&State> {
-        model.experiments.state.as_ref()?.downcast_ref()
+        model.tool_states.get()
     }
 
     pub fn of_mut(model: &mut Model) -> Option<&mut State> {
-        model.experiments.state.as_mut()?.downcast_mut()
+        model.tool_states.get_mut()
     }
 
     pub fn experiment(&self) -> ValidExperiment {
@@ -212,7 +238,6 @@ fn statistic_of(experiment: &ValidExperiment) -> Statistic {
 /// Returns the job that workers should run. An experiment is paused while the page shows something
 /// else.
 pub fn active_job(model: &Model) -> Option<SharedJob> {
-    let state =
-        State::of(model).filter(|state| model.place == Place::Experiment && state.is_seen)?;
+    let state = State::of(model).filter(|state| model.place == PLACE && state.is_seen)?;
     (state.job.borrow().status == Status::Running).then(|| state.job.clone())
 }

@@ -4,8 +4,7 @@ use splitbrain_base::lang::{Lang, StaticText, grouped_by};
 use splitbrain_base::{text, words};
 use splitbrain_experiment::experiment::Experiment;
 use splitbrain_experiment::numbers::{count, counted};
-
-use crate::state::script::Script;
+use splitbrain_page::state::script::Script;
 
 words! {
     INTRO:

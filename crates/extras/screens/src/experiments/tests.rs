@@ -1,27 +1,26 @@
 //! The Experiments view without a browser.
 
-use splitbrain_base::lang::Lang;
 use splitbrain_catalog as catalog;
 use splitbrain_experiment::csv;
 use splitbrain_experiment::plot::Mark;
 use splitbrain_experiment::sweep::Sweep;
 use splitbrain_experiment::vary::VariableKind;
 use splitbrain_experiment_runs::{read_experiment, run_batch};
+use splitbrain_page::shell::router;
+use splitbrain_page::shell::store::effect;
+use splitbrain_page::state::faults::FaultMsg;
+use splitbrain_page::state::model::{Model, Place};
+use splitbrain_page::state::msg::{Cmd, Msg};
+use splitbrain_page::state::options::Options;
+use splitbrain_page::state::text_scenario::TextMsg;
 use splitbrain_sim::fault::Fault;
 use splitbrain_sim::protocol::NodeId;
 
-use crate::shell::router;
-use crate::state::experiments::Exit;
-use crate::state::experiments::{ExperimentMsg, Field};
-use crate::state::faults::FaultMsg;
-use crate::state::model::{Model, Place};
-use crate::state::msg::{Cmd, Msg};
-use crate::state::options::{Options, Theme};
-use crate::state::settings::System;
-use crate::state::text_scenario::TextMsg;
-use crate::tools::experiments::job::{SlicedRun, Stage};
-use crate::tools::experiments::state::{State, active_job};
-use crate::tools::experiments::values;
+use crate::experiments::job::{SlicedRun, Stage};
+use crate::experiments::msg::{Exit, ExperimentMsg, Field, RunExperiment};
+use crate::experiments::state::{State, active_job, shown};
+use crate::experiments::{INFO, PLACE, values};
+use crate::tests::fresh;
 
 const ELECTIONS: &str = "raft?n=3&q=none&until=600&runs=6&vary=spread-50-150&measure=leader";
 
@@ -30,7 +29,7 @@ fn send(model: &mut Model, msg: impl Into<Msg>) -> Vec<Cmd> {
 }
 
 fn opened(payload: &str, options: Options) -> Model {
-    let mut model = Model::new(options, Lang::En, Theme::Auto, System::default());
+    let mut model = fresh(options);
     send(&mut model, Msg::LinkArrived { payload: payload.to_string() });
     assert_eq!(model.notices.problem, None, "{payload}");
     model
@@ -71,16 +70,16 @@ fn mistake(model: &Model) -> Option<(&'static str, String)> {
 #[test]
 fn a_point_opens_its_run_and_back_needs_no_run() {
     let mut model = opened(ELECTIONS, Options::default());
-    assert_eq!((model.place, finish(&mut model)), (Place::Experiment, 12));
-    let link = model.experiments.shown.link.clone();
+    assert_eq!((model.place, finish(&mut model)), (PLACE, 12));
+    let link = shown(&model).link.clone();
     let mark = Mark { setting: 1, seed: 4 };
     let cmds = send(&mut model, ExperimentMsg::RunOpened { mark });
     let payload = state(&model).experiment().run_link(1, 4).unwrap();
     assert!(cmds.contains(&Cmd::ShowPayload { payload, push: true }), "{cmds:?}");
     assert_eq!((model.place, model.run().unwrap().scenario.seed), (Place::Run, 4));
     send(&mut model, Msg::LinkArrived { payload: link });
-    assert_eq!((model.place, finish(&mut model)), (Place::Experiment, 0));
-    assert_eq!((model.experiments.shown.done, state(&model).selected), (12, Some(mark)));
+    assert_eq!((model.place, finish(&mut model)), (PLACE, 0));
+    assert_eq!((shown(&model).done, state(&model).selected), (12, Some(mark)));
 }
 
 #[test]
@@ -99,11 +98,11 @@ fn cancel_and_more_runs_keep_the_rows_so_far() {
     let mut model = opened(ELECTIONS, Options::default());
     work(&mut model, 5);
     send(&mut model, ExperimentMsg::Canceled);
-    assert_eq!((finish(&mut model), model.experiments.shown.done), (0, 5));
+    assert_eq!((finish(&mut model), shown(&model).done), (0, 5));
     send(&mut model, ExperimentMsg::Continued);
     assert_eq!(finish(&mut model), 7);
     edit(&mut model, Field::Runs, "10");
-    assert_eq!((finish(&mut model), model.experiments.shown.done), (8, 20));
+    assert_eq!((finish(&mut model), shown(&model).done), (8, 20));
 }
 
 #[test]
@@ -111,7 +110,8 @@ fn the_saved_table_has_every_measure_although_the_plotted_runs_stop_early() {
     let mut model = opened(ELECTIONS, Options::default());
     finish(&mut model);
     let plotted = state(&model).plot.clone();
-    assert_eq!(send(&mut model, ExperimentMsg::SaveAsked { plot: None }), [Cmd::RunExperiment]);
+    let cmds = send(&mut model, ExperimentMsg::SaveAsked { plot: None });
+    assert!(matches!(&cmds[..], [cmd] if effect::downcast::<RunExperiment>(cmd).is_some()));
     assert_eq!(state(&model).job.borrow().stage(), Stage::Checking);
     let (_, cmds) = work(&mut model, usize::MAX);
     let experiment = read_experiment(ELECTIONS).unwrap();
@@ -124,7 +124,7 @@ fn the_saved_table_has_every_measure_although_the_plotted_runs_stop_early() {
     assert!(cmds.contains(&Cmd::Download { name, text }), "{cmds:?}");
     assert_eq!(state(&model).plot, plotted);
     edit(&mut model, Field::Measure, "messages");
-    assert_eq!((finish(&mut model), model.experiments.shown.done), (0, 12));
+    assert_eq!((finish(&mut model), shown(&model).done), (0, 12));
 }
 
 #[test]
@@ -138,17 +138,17 @@ fn a_figure_waits_until_it_is_seen() {
 #[test]
 fn a_mistake_stays_at_its_field_and_the_last_valid_experiment_stays_open() {
     let mut model = opened(ELECTIONS, Options::default());
-    let link = model.experiments.shown.link.clone();
+    let link = shown(&model).link.clone();
     edit(&mut model, Field::Runs, "1,5");
     assert_eq!(mistake(&model).unwrap().0, "runs");
     edit(&mut model, Field::Runs, "200,000");
     edit(&mut model, Field::Duration, "700");
     let (key, text) = mistake(&model).unwrap();
     assert!(key == "runs" && text.contains("100,000"), "{key}: {text}");
-    assert_eq!(model.experiments.shown.link, link);
+    assert_eq!(shown(&model).link, link);
     edit(&mut model, Field::Runs, "7");
     assert_eq!(mistake(&model), None);
-    assert!(model.experiments.shown.link.contains("until=700&"));
+    assert!(shown(&model).link.contains("until=700&"));
 }
 
 #[test]
@@ -163,7 +163,7 @@ fn edits_of_the_scenario_carry_over_and_keep_their_undo_history() {
     let mut model = opened(ELECTIONS, Options::default());
     send(&mut model, ExperimentMsg::Left { to: Exit::Scenario });
     send(&mut model, FaultMsg::FaultInjected { fault: Fault::Crash { node: NodeId(2) } });
-    send(&mut model, ExperimentMsg::Entered);
+    send(&mut model, Msg::ModeEntered { id: INFO.id });
     let experiment = state(&model).experiment();
     assert_eq!((experiment.scenario.faults.len(), experiment.settings().len()), (1, 2));
     send(&mut model, ExperimentMsg::Left { to: Exit::Scenario });
@@ -180,11 +180,11 @@ fn write(model: &mut Model, steps: &str) {
 fn a_written_scenario_keeps_its_roles_names_and_title() {
     let mut model = opened("raft", Options::default());
     write(&mut model, "wait until any leads\nC1: write x 1\ncrash leader");
-    send(&mut model, ExperimentMsg::Entered);
+    send(&mut model, Msg::ModeEntered { id: INFO.id });
     assert!(model.notices.banner.as_ref().is_some_and(|it| it.en.contains("waits 1000 ms")));
     edit(&mut model, Field::Runs, "6");
     assert_eq!((finish(&mut model), state(&model).plot.samples[0].finished().len()), (6, 6));
-    assert_eq!(model.experiments.shown.title.en, "Outage");
+    assert_eq!(shown(&model).title.en, "Outage");
     assert!(state(&model).notes.iter().any(|note| note.en.contains("Shop")));
 
     send(&mut model, ExperimentMsg::RunOpened { mark: Mark { setting: 0, seed: 3 } });
@@ -197,13 +197,13 @@ fn another_text_of_the_same_run_gets_its_own_experiment_or_a_refusal() {
     let mut model = opened("raft", Options::default());
     for (crashed, aimed) in [("S1", 0), ("leader", 1)] {
         write(&mut model, &format!("S1: timeout\nwait 1s\ncrash {crashed}"));
-        send(&mut model, ExperimentMsg::Entered);
+        send(&mut model, Msg::ModeEntered { id: INFO.id });
         assert_eq!(state(&model).experiment().aimed.len(), aimed);
         send(&mut model, ExperimentMsg::Left { to: Exit::Write });
     }
 
     write(&mut model, "wait until S1 receives PreVote\ncrash S1");
-    send(&mut model, ExperimentMsg::Entered);
+    send(&mut model, Msg::ModeEntered { id: INFO.id });
     let problem = format!("{:?}", model.notices.problem);
     assert!(problem.contains("Line 4: An experiment can’t repeat “wait until S1"), "{problem}");
     assert_eq!(model.place, Place::Run);
@@ -213,7 +213,7 @@ fn another_text_of_the_same_run_gets_its_own_experiment_or_a_refusal() {
 fn every_story_leads_to_its_experiment_and_knows_its_variation() {
     for texts in catalog::experiment_stories() {
         let mut model = opened(texts.story, Options::default());
-        send(&mut model, ExperimentMsg::Entered);
+        send(&mut model, Msg::ModeEntered { id: INFO.id });
         let finding = |model: &Model| state(model).story()?.finding(&state(model).experiment());
         assert_eq!(finding(&model), Some(texts.finding), "{}", texts.story);
         if let (Some(payload), Some(variation)) = (texts.variation_link(), texts.variation) {
@@ -269,10 +269,10 @@ fn regions_reach_the_link_and_every_run() {
     let mut model = opened(ELECTIONS, Options::default());
     edit(&mut model, Field::Regions, "2");
     edit(&mut model, Field::LatencyBetween, "35");
-    assert!(model.experiments.shown.link.contains("regions=2-35"));
+    assert!(shown(&model).link.contains("regions=2-35"));
     assert!(state(&model).experiment().run_link(0, 1).unwrap().contains("f35000"));
     edit(&mut model, Field::Regions, "");
-    assert!(!model.experiments.shown.link.contains("regions"));
+    assert!(!shown(&model).link.contains("regions"));
 }
 
 fn edit_fixed(model: &mut Model, key: &str, text: &str) {
@@ -293,13 +293,13 @@ fn fixed_numbers_can_be_edited() {
         ("disk.forced", "0.5", "disk=f500."),
     ] {
         edit_fixed(&mut model, key, text);
-        let link = &model.experiments.shown.link;
+        let link = &shown(&model).link;
         assert!(mistake(&model).is_none() && link.contains(in_link), "{in_link}: {link}");
     }
-    let link = model.experiments.shown.link.clone();
+    let link = shown(&model).link.clone();
     for text in ["", "many", "0", "3 5"] {
         edit_fixed(&mut model, "n", text);
-        assert_eq!((mistake(&model).unwrap().0, &model.experiments.shown.link), ("fixed", &link));
+        assert_eq!((mistake(&model).unwrap().0, &shown(&model).link), ("fixed", &link));
     }
 }
 
@@ -307,10 +307,10 @@ fn fixed_numbers_can_be_edited() {
 fn a_question_gets_the_settings_that_answer_it() {
     let mut model = opened("raft?q=none&runs=2&measure=leader", Options::default());
     edit(&mut model, Field::Variable(0), "election");
-    assert!(model.experiments.shown.link.contains("spread=election&"));
+    assert!(shown(&model).link.contains("spread=election&"));
     let mut model = opened("ring?n=4&q=none&runs=2&measure=messages", Options::default());
     edit(&mut model, Field::Measure, "peak");
-    assert!(model.experiments.shown.link.contains("keys=8000&"));
+    assert!(shown(&model).link.contains("keys=8000&"));
 }
 
 mod thorough {
@@ -320,13 +320,8 @@ mod thorough {
     fn every_protocol_has_an_experiment_in_which_every_variable_has_values_to_begin_with() {
         for info in catalog::PROTOCOLS {
             let mut model = opened(info.id, Options::default());
-            send(&mut model, ExperimentMsg::Entered);
-            assert_eq!(
-                (model.place, &model.notices.problem),
-                (Place::Experiment, &None),
-                "{}",
-                info.id
-            );
+            send(&mut model, Msg::ModeEntered { id: INFO.id });
+            assert_eq!((model.place, &model.notices.problem), (PLACE, &None), "{}", info.id);
             for variable in state(&model).form.variables.clone() {
                 edit(&mut model, Field::Variable(0), &variable.key);
                 assert_eq!(mistake(&model), None, "{} of {}", variable.key, info.id);
@@ -337,7 +332,7 @@ mod thorough {
     #[test]
     fn crashing_the_leader_of_the_sandbox_measures_its_failover() {
         let mut model = opened("sandbox", Options::default());
-        send(&mut model, ExperimentMsg::Entered);
+        send(&mut model, Msg::ModeEntered { id: INFO.id });
         for (field, text) in [
             (Field::Runs, "2"),
             (Field::Duration, "3000"),
@@ -346,7 +341,7 @@ mod thorough {
         ] {
             edit(&mut model, field, text);
         }
-        let link = model.experiments.shown.link.clone();
+        let link = shown(&model).link.clone();
         assert!(link.contains("&f=900cL&runs=2&measure=failover&load=50-100"), "{link}");
         assert!(!link.contains("timeout") && link.contains("&q="), "{link}");
         assert_eq!((finish(&mut model), state(&model).plot.samples[0].finished().len()), (2, 2));
@@ -361,7 +356,7 @@ mod thorough {
             (Field::Deadline, "200", "deadline=200&"),
         ] {
             edit(&mut model, field, text);
-            assert!(model.experiments.shown.link.contains(in_link), "{in_link}");
+            assert!(shown(&model).link.contains(in_link), "{in_link}");
             assert_eq!(finish(&mut model), 2, "{in_link} needs new runs");
         }
     }

@@ -6,15 +6,15 @@ use splitbrain_experiment::numbers::{self, capitalized};
 use splitbrain_experiment::plot::Mark;
 use splitbrain_experiment::statistics::Statistic;
 use splitbrain_experiment::tuner::{Confirmed, Report, Tuner, Winner};
+use splitbrain_page::ui::context::UiContext;
 use yew::prelude::*;
 
-use crate::state::experiments::{ExperimentMsg, Field};
-use crate::tools::experiments::fields::{Fields, rows};
-use crate::tools::experiments::form::Form;
-use crate::tools::experiments::form_view::{measure_offers, statistic_offers};
-use crate::tools::experiments::state::{Same, State};
-use crate::tools::experiments::strings as words;
-use crate::ui::context::UiContext;
+use crate::experiments::fields::{Fields, rows};
+use crate::experiments::form::Form;
+use crate::experiments::form_view::{measure_offers, statistic_offers};
+use crate::experiments::msg::{ExperimentMsg, Field};
+use crate::experiments::state::{Same, State};
+use crate::experiments::strings as words;
 
 /// The most constraints that the form offers. A link may have more.
 const CONSTRAINTS_MAX: usize = 4;

@@ -2,31 +2,23 @@
 
 use std::rc::Rc;
 
-use splitbrain_base::chunk::File;
+use splitbrain_page::shell::chunks::{VIEWING, editing, loaded};
+use splitbrain_page::state::model::Model;
+use splitbrain_page::state::msg::{Cmd, Outcome};
 
-use crate::state::experiments::{ExperimentMsg, Field, RepeatText};
-use crate::state::model::{Model, Place};
-use crate::state::msg::{Cmd, Outcome};
-use crate::tools::experiments::form::{Checked, Form};
-use crate::tools::experiments::job::Status;
-use crate::tools::experiments::state::{Same, State};
-use crate::tools::experiments::{open, save, strings as words};
+use crate::experiments::form::{Checked, Form};
+use crate::experiments::job::Status;
+use crate::experiments::msg::{ExperimentMsg, Field, RunExperiment};
+use crate::experiments::state::{self, FigureHeight, Same, State};
+use crate::experiments::{PLACE, open, save, strings as words};
 
-/// `repeat_text` comes with another chunk, which only a written scenario needs.
-pub fn update(
-    model: &mut Model,
-    msg: ExperimentMsg,
-    repeat_text: Result<RepeatText, &'static File>,
-) -> Outcome {
-    if msg == ExperimentMsg::Entered {
-        let written = if model.text.is_written() { repeat_text?(model) } else { None };
-        return Ok(match written {
-            Some(repetition) => open::enter_written(model, repetition),
-            None => open::enter(model, None),
-        });
+pub fn update(model: &mut Model, msg: ExperimentMsg) -> Outcome {
+    loaded(&VIEWING)?;
+    if matches!(msg, ExperimentMsg::SaveAsked { .. }) {
+        editing()?;
     }
 
-    let is_shown = model.place == Place::Experiment;
+    let is_shown = model.place == PLACE;
     let Some(state) = State::of_mut(model) else { return Ok(Vec::new()) };
 
     match msg {
@@ -35,13 +27,12 @@ pub fn update(
             return Ok(open::visit(model, experiment));
         }
         ExperimentMsg::Measured { height } => {
-            model.experiments.height = Some(height);
+            model.tool_states.insert(FigureHeight(height));
             return Ok(Vec::new());
         }
         ExperimentMsg::Progressed => state.refresh(),
         // The message waited for a chunk, and the user has since left the view.
         _ if !is_shown => return Ok(Vec::new()),
-        ExperimentMsg::Entered => {}
         ExperimentMsg::Left { to } => return Ok(open::leave(model, to)),
         ExperimentMsg::RunOpened { mark } => return Ok(open::point(model, mark)),
         ExperimentMsg::SaveAsked { plot: Some(kind) } => return Ok(save::plot(model, kind)),
@@ -73,7 +64,7 @@ pub fn update(
         ExperimentMsg::RunSelected { mark } => state.selected = Some(mark),
     }
 
-    let mut cmds = vec![Cmd::RunExperiment];
+    let mut cmds = vec![RunExperiment.into()];
     if state.job.borrow().status == Status::Done && std::mem::take(&mut state.saves_table) {
         cmds.extend(save::table(state));
     }
@@ -95,7 +86,7 @@ fn follow_job(model: &mut Model) {
     let Some(state) = State::of(model) else { return };
     let shown = state.shown();
     let lang = model.settings.lang;
-    if model.experiments.shown.is_running && !shown.is_running {
+    if state::shown(model).is_running && !shown.is_running {
         let job = state.job.borrow();
         let report = job.tuner.as_ref().and_then(|tuner| tuner.report());
         let result =
@@ -105,7 +96,7 @@ fn follow_job(model: &mut Model) {
         drop(job);
         model.notices.announcement = announcement;
     }
-    model.experiments.shown = shown;
+    model.tool_states.insert(shown);
 }
 
 /// Validates a changed form and runs its experiment. If it is invalid, the last valid experiment

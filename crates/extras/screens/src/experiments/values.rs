@@ -3,11 +3,11 @@
 use splitbrain_base::lang::StaticText;
 use splitbrain_experiment::goal::Bound;
 use splitbrain_experiment::vary::{Variable, VariableKind};
+use splitbrain_page::state::options::parse_ms;
 use splitbrain_scenario::link::syntax::print_time;
 use splitbrain_sim::params::ParamKind;
 
-use crate::state::options::parse_ms;
-use crate::tools::experiments::strings as words;
+use crate::experiments::strings as words;
 
 /// Millionths of a percent in one part per million.
 const PER_PPM: u64 = 100;

@@ -2,18 +2,18 @@
 
 use splitbrain_base::lang::Lang;
 use splitbrain_draw::memo::memo_with_hooks;
+use splitbrain_page::state::model::Model;
+use splitbrain_page::state::playback::PlaybackMsg;
+use splitbrain_page::ui::context::UiContext;
+use splitbrain_page::ui::controls::icon::{Icon, picture};
 use splitbrain_presentation::measures::Period;
 use splitbrain_sim::time::Time;
 use yew::functional::Hook;
 use yew::prelude::*;
 
-use crate::state::experiments::ExperimentMsg;
-use crate::state::model::Model;
-use crate::state::playback::PlaybackMsg;
-use crate::tools::experiments::state::State;
-use crate::tools::experiments::strings as words;
-use crate::ui::context::UiContext;
-use crate::ui::controls::icon::{Icon, picture};
+use crate::experiments::msg::ExperimentMsg;
+use crate::experiments::state::State;
+use crate::experiments::strings as words;
 
 const ID: &str = "way-back";
 

@@ -6,6 +6,15 @@ use splitbrain_base::lang::{Lang, StaticText};
 use splitbrain_check::search_job::{Budget, Limits, Outcome, SearchReport};
 use splitbrain_draw::memo::memo_with_hooks;
 use splitbrain_draw::ring_labels::grouped;
+use splitbrain_page::features::editor::strings::{EFFORT, STOP};
+use splitbrain_page::features::edits::rule_runs;
+use splitbrain_page::state::editor::EditorMsg;
+use splitbrain_page::state::msg::Msg;
+use splitbrain_page::state::script::Script;
+use splitbrain_page::state::tools::CheckMsg;
+use splitbrain_page::ui::context::UiContext;
+use splitbrain_page::ui::strings::codes::Codes;
+use splitbrain_page::ui::strings::sentences;
 use splitbrain_presentation::player::ClusterInfo;
 use splitbrain_render::words::rule_off;
 use splitbrain_scenario::scenario::Scenario;
@@ -14,16 +23,9 @@ use splitbrain_sim::world::action::{FaultBudget, UNBOUNDED};
 use yew::functional::Hook;
 use yew::prelude::*;
 
-use crate::features::edits::rule_runs;
-use crate::state::editor::EditorMsg;
-use crate::state::explorer::{Draft, ExplorerMsg, ROUNDS, Task, ViolationShare};
-use crate::state::msg::Msg;
-use crate::state::script::Script;
-use crate::tools::explorer::strings as words;
-use crate::tools::explorer::verdicts::{class_of, verdicts};
-use crate::ui::context::UiContext;
-use crate::ui::strings::codes::Codes;
-use crate::ui::strings::sentences;
+use crate::explorer::state::{Draft, ExplorerMsg, ROUNDS, Task, ViolationShare};
+use crate::explorer::strings as words;
+use crate::explorer::verdicts::{class_of, verdicts};
 
 const RESTART: &str = "restart";
 const TIMER: &str = "timer";
@@ -62,7 +64,7 @@ fn use_explore(props: &ExploreProps) -> Html {
             let draft = read(&ui, &form);
             problem.set(draft.as_ref().err().cloned());
             if let Ok(draft) = draft {
-                ui.send.emit(Msg::Explorer(ExplorerMsg::Started { draft: Box::new(draft) }));
+                ui.send.emit(Msg::from(ExplorerMsg::Started { draft: Box::new(draft) }));
             }
         })
     };
@@ -86,7 +88,7 @@ fn use_explore(props: &ExploreProps) -> Html {
                 { buttons(props) }
             }
             <details open={!has_rules(props) && !has_found}>
-                <summary>{ ui.t(words::EFFORT) }</summary>
+                <summary>{ ui.t(EFFORT) }</summary>
                 <form ref={form} onsubmit={submit}>
                     { fields(props) }
                     if let Some(problem) = &*problem {
@@ -299,15 +301,15 @@ fn buttons(props: &ExploreProps) -> Html {
         let start = if Script::of(&props.scenario).is_some() {
             Msg::Editor(EditorMsg::SearchAsked)
         } else {
-            Msg::Explorer(ExplorerMsg::Started { draft: Box::new(draft) })
+            Msg::from(ExplorerMsg::Started { draft: Box::new(draft) })
         };
         return html! { <div class="buttons">{ act(start, word, class) }</div> };
     };
-    let pause = Msg::Explorer(ExplorerMsg::Paused { paused: !task.paused });
+    let pause = Msg::from(ExplorerMsg::Paused { paused: !task.paused });
     html! {
         <div class="buttons">
             { act(pause, if task.paused { words::RESUME } else { words::PAUSE }, "") }
-            { act(Msg::Explorer(ExplorerMsg::Stopped), words::STOP, "") }
+            { act(Msg::from(CheckMsg::Stopped), STOP, "") }
         </div>
     }
 }

@@ -1,8 +1,12 @@
 //! The model checker in the page: its dialog, searches and verdicts.
 
-pub(crate) mod dialog;
+#[cfg(all(browser, not(test)))]
+pub(crate) mod browser;
+mod dialog;
 pub mod engine;
+pub mod service;
+pub mod state;
 pub mod strings;
-pub(crate) mod update;
-pub(crate) mod verdicts;
-pub(crate) mod violation_shares;
+mod update;
+mod verdicts;
+mod violation_shares;

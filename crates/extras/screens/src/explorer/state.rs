@@ -6,6 +6,9 @@ use std::rc::Rc;
 use splitbrain_check::search_job::{
     Budget, Escape, Limits, Outcome, SearchReport, SearchRequest, SearchTask,
 };
+use splitbrain_page::state::model::Model;
+use splitbrain_page::state::msg::{Msg, Opaque};
+use splitbrain_page::state::tools::CheckMsg;
 use splitbrain_sim::time::Time;
 
 /// The number of random continuations sampled from each moment, to find where a violation becomes
@@ -28,7 +31,6 @@ pub enum ExplorerMsg {
     Paused {
         paused: bool,
     },
-    Stopped,
     Reported {
         report: Rc<SearchReport>,
     },
@@ -38,6 +40,12 @@ pub enum ExplorerMsg {
     Played {
         position: usize,
     },
+}
+
+impl From<ExplorerMsg> for Msg {
+    fn from(msg: ExplorerMsg) -> Msg {
+        CheckMsg::Own(Opaque::new(msg)).into()
+    }
 }
 
 /// The budget of a search without faults.
@@ -103,13 +111,8 @@ impl Default for Draft {
     }
 }
 
-#[derive(Default)]
-pub struct Explorer {
-    pub draft: Draft,
-    pub task: Option<Task>,
-    /// For each sampled moment of the run, the share of continuations that violate a property.
-    pub strip: Option<Rc<Vec<ViolationShare>>>,
-}
+/// For each sampled moment of the run, the share of continuations that violate a property.
+pub struct Strip(pub Rc<Vec<ViolationShare>>);
 
 /// The number of random futures that violate a property from a moment on.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -128,23 +131,18 @@ pub struct Task {
     pub paused: bool,
 }
 
-impl Explorer {
-    /// Forgets the results, which belong to another scenario.
-    pub(crate) fn forget_results(&mut self) {
-        self.task = None;
-        self.strip = None;
-    }
+/// The settings of the latest search. They outlast the run, unlike its [`Task`] and [`Strip`].
+pub fn draft(model: &Model) -> Draft {
+    model.tool_states.get().cloned().unwrap_or_default()
+}
 
-    /// The task, if it is a search for violations.
-    pub fn search(&self) -> Option<&Task> {
-        self.task.as_ref().filter(|task| matches!(task.request.task, SearchTask::Violation { .. }))
-    }
+pub fn task(model: &Model) -> Option<&Task> {
+    model.run_states.get()
+}
 
-    /// Whether the run on the page is the counterexample of a search from the script editor.
-    pub(crate) fn has_opened(&self) -> bool {
-        let is_found = |task: &Task| task.has_found() && task.report.payload.is_some();
-        self.draft.is_of_script() && self.task.as_ref().is_some_and(is_found)
-    }
+/// The task, if it is a search for violations.
+pub fn search(model: &Model) -> Option<&Task> {
+    task(model).filter(|task| matches!(task.request.task, SearchTask::Violation { .. }))
 }
 
 impl Task {

@@ -9,11 +9,12 @@ use splitbrain_check::model_check::verdict_line::Overall;
 use splitbrain_check::model_check::words as check_words;
 use splitbrain_check::search_job::{Budget, Escape, Outcome, Reductions, SearchTask};
 use splitbrain_draw::ring_labels::grouped;
+use splitbrain_page::ui::strings::budget::counted;
 use splitbrain_presentation::player::LocalizedText;
 use splitbrain_presentation::script::warning::RuleOff;
-use splitbrain_sim::world::action::{FaultBudget, UNBOUNDED};
+use splitbrain_sim::world::action::UNBOUNDED;
 
-use crate::state::explorer::{Task, ViolationShare, inevitable_from};
+use crate::explorer::state::{Task, ViolationShare, inevitable_from};
 
 words! {
     TITLE: "Model checker", "模型检查器";
@@ -36,11 +37,9 @@ words! {
     SECONDS: "seconds", "秒";
     START: "Model-check", "模型检查";
     AGAIN: "Check again", "重新检查";
-    EFFORT: "Bounds and limits", "界限与上限";
     START_WITHIN: "Check within these bounds", "在此界限内检查";
     PAUSE: "Pause", "暂停";
     RESUME: "Resume", "继续";
-    STOP: "Stop", "停止";
     OPEN: "Open counterexample", "打开反例";
     WORKING: "Checking…", "检查中……";
     PAUSED: "Paused", "已暂停";
@@ -94,16 +93,6 @@ words! {
         "交错太多，无法确定是否还能避免。";
     ESCAPE_BEFORE: " At the earlier point, the model checker still found a way out.",
         "在较早的那个时刻，模型检查仍找到了避免的办法。";
-    CHALLENGE: "Challenge", "挑战";
-    TO_BREAK: "Violate:", "目标是违反：";
-    OTHER_RULES: "You changed the rules, setup or requests, so this run doesn’t count.",
-        "规则、设置或请求已被改动，这次运行不计入挑战。";
-    TOO_MUCH: "This run uses more faults than the challenge allows.",
-        "这次运行使用的故障超出了挑战的限制。";
-    NOT_YET: "Not violated yet.", "尚未违反。";
-    MET: "✓ Solved:", "✓ 成功：";
-    ANSWER: "Show solution", "查看答案";
-    ANSWER_SHOWN: "Solution shown:", "已显示答案：";
     TOO_LONG: "this scenario is too large for a link", "场景太大，无法放入链接";
     SCRIPT_NEEDS_WORKER:
         "Model-checking a script needs a web worker, which has not started. Check your connection and reload, or open the run in its own tab.",
@@ -116,41 +105,29 @@ pub(crate) struct BudgetWords {
     pub key: &'static str,
     /// The label of its field.
     pub label: StaticText,
-    /// What it counts, in the singular.
-    unit: StaticText,
 }
 
-const fn row(key: &'static str, label: [&'static str; 2], unit: [&'static str; 2]) -> BudgetWords {
-    let label = StaticText::new(label[0], label[1]);
-    let unit = StaticText::new(unit[0], unit[1]);
-    BudgetWords { key, label, unit }
+const fn row(key: &'static str, [en, zh]: [&'static str; 2]) -> BudgetWords {
+    BudgetWords { key, label: StaticText::new(en, zh) }
 }
 
 pub(crate) const BUDGET_WORDS: &[BudgetWords] = &[
-    row("lose", ["lost messages", "丢失的消息"], ["message lost", "条消息丢失"]),
-    row("duplicate", ["duplicated messages", "重复的消息"], ["message duplicated", "条消息重复"]),
-    row("crash", ["crashes", "崩溃"], ["crash", "次崩溃"]),
-    row("torn", ["torn writes", "写入途中崩溃"], ["crash mid-write", "次写入途中崩溃"]),
-    row(
-        "restart",
-        ["restarts (blank: one per crash)", "重启（留空：同崩溃次数）"],
-        ["restart", "次重启"],
-    ),
-    row("disk", ["wiped disks", "磁盘数据丢失"], ["disk wiped", "次磁盘数据丢失"]),
-    row("pause", ["pauses", "暂停"], ["pause", "次暂停"]),
-    row("cut", ["cut links", "切断的链路"], ["link cut", "条链路切断"]),
-    row("partition", ["partitions", "网络分区"], ["partition", "次网络分区"]),
-    row("heal", ["heals (blank: every cut heals)", "恢复（留空：全部恢复）"], ["heal", "次恢复"]),
-    row("timer", ["timeouts", "超时"], ["timeout", "次超时"]),
-    row("until", ["ms per run", "每次运行的毫秒数"], ["ms", "毫秒"]),
-    row("twin", ["twins and side changes", "孪生节点及其切换"], ["twin", "个孪生节点"]),
-    row("lie", ["lies", "谎言"], ["lie", "个谎言"]),
-    row("rot", ["bit rot", "位衰减"], ["case of bit rot", "处位衰减"]),
-    row(
-        "byzantine",
-        ["Byzantine nodes (0: one if needed)", "拜占庭节点（0：需要时为 1）"],
-        ["node turning Byzantine", "个拜占庭节点"],
-    ),
+    row("lose", ["lost messages", "丢失的消息"]),
+    row("duplicate", ["duplicated messages", "重复的消息"]),
+    row("crash", ["crashes", "崩溃"]),
+    row("torn", ["torn writes", "写入途中崩溃"]),
+    row("restart", ["restarts (blank: one per crash)", "重启（留空：同崩溃次数）"]),
+    row("disk", ["wiped disks", "磁盘数据丢失"]),
+    row("pause", ["pauses", "暂停"]),
+    row("cut", ["cut links", "切断的链路"]),
+    row("partition", ["partitions", "网络分区"]),
+    row("heal", ["heals (blank: every cut heals)", "恢复（留空：全部恢复）"]),
+    row("timer", ["timeouts", "超时"]),
+    row("until", ["ms per run", "每次运行的毫秒数"]),
+    row("twin", ["twins and side changes", "孪生节点及其切换"]),
+    row("lie", ["lies", "谎言"]),
+    row("rot", ["bit rot", "位衰减"]),
+    row("byzantine", ["Byzantine nodes (0: one if needed)", "拜占庭节点（0：需要时为 1）"]),
 ];
 
 /// The faults that can name their nodes: the key in the budget, and the field's name and label.
@@ -175,11 +152,6 @@ pub(crate) fn found_behind() -> LocalizedText {
 
 const NOT_SELECTED: Verdict = Verdict::NotChecked(Unchecked::NotSelected);
 
-fn unit(key: &str) -> StaticText {
-    let words = BUDGET_WORDS.iter().find(|words| words.key == key);
-    words.map(|words| words.unit).unwrap_or_default()
-}
-
 /// The faults of which a budget allows a certain number, as a list.
 fn allowed(budget: &Budget, lang: Lang) -> Option<String> {
     let mut allowed = Vec::new();
@@ -187,7 +159,7 @@ fn allowed(budget: &Budget, lang: Lang) -> Option<String> {
         if count == 0 || count == UNBOUNDED || key == "until" {
             continue;
         }
-        let faults = format!("{count} {}", counted(count, unit(key), lang));
+        let faults = format!("{count} {}", counted(count, key, lang));
         allowed.push(match budget.targets(key) {
             Some(targets) => {
                 let names = Vec::from_iter(targets.names());
@@ -206,7 +178,7 @@ fn budget(budget: &Budget) -> LocalizedText {
         let allowed = allowed(budget, lang);
         let mut parts = Vec::from_iter(allowed.map(|it| text!(lang, "at most {it}", "至多 {it}")));
         for (key, count) in budget.stated_items() {
-            let faults = counted(count, unit(key), lang);
+            let faults = counted(count, key, lang);
             parts.push(match count {
                 _ if key == "until" => text!(lang, "runs of {count} ms", "运行 {count} 毫秒"),
                 0 => text!(lang, "no {faults}", "0 {faults}"),
@@ -217,29 +189,6 @@ fn budget(budget: &Budget) -> LocalizedText {
         parts.join(StaticText::new(", ", "，").get(lang))
     });
     LocalizedText::new(en, zh)
-}
-
-/// Returns the singular or plural of `word` for `count`: `message lost`, `messages lost`.
-fn counted(count: u32, word: StaticText, lang: Lang) -> String {
-    let word = word.get(lang);
-    if lang == Lang::Zh || count == 1 {
-        return word.to_string();
-    }
-    let (noun, rest) = word.split_at(word.find(' ').unwrap_or(word.len()));
-    let ending = if noun.ends_with("sh") { "es" } else { "s" };
-    format!("{noun}{ending}{rest}")
-}
-
-/// Describes a challenge's fault budget, as a phrase that follows the name of the property to
-/// violate.
-pub fn with(bounds: FaultBudget, lang: Lang) -> String {
-    let budget = Budget::new(bounds, 0);
-    match allowed(&budget, lang) {
-        None => text!(lang, "using only delays.", "只能使用延迟。"),
-        Some(allowed) => {
-            text!(lang, "using delays and at most {allowed}.", "可使用延迟，以及至多 {allowed}。")
-        }
-    }
 }
 
 /// The bounds of a search and what it assumes beyond them, a sentence each.

@@ -6,20 +6,22 @@ use splitbrain_base::lang::Lang;
 use splitbrain_catalog as catalog;
 use splitbrain_check::model_check::report::Verdict;
 use splitbrain_check::search_job::{Budget, SearchReport, SearchRequest, SearchTask};
+use splitbrain_page::features::editor::exercise::is_solved;
+use splitbrain_page::features::edits::apply::{Edit, apply_edit, overwrites_entry};
+use splitbrain_page::features::gallery::progress;
+use splitbrain_page::features::sharing::import_export;
+use splitbrain_page::features::{editor, panels, playback};
+use splitbrain_page::state::model::{Dialog, Model, Run};
+use splitbrain_page::state::msg::Cmd;
+use splitbrain_page::tool::checker::Purpose;
 use splitbrain_scenario::scenario::Scenario;
 use splitbrain_sim::time::Time;
 
-use crate::features::editor::exercise::is_solved;
-use crate::features::edits::apply::{Edit, apply_edit, overwrites_entry};
-use crate::features::gallery::progress;
-use crate::features::sharing::import_export;
-use crate::features::{editor, panels, playback};
-use crate::state::explorer::{
-    Draft, ExplorerMsg, FUTURES, MOMENTS, SCRIPT_ROUNDS, Task, ViolationShare,
+use crate::explorer::service::Command;
+use crate::explorer::state::{
+    self, Draft, ExplorerMsg, FUTURES, MOMENTS, SCRIPT_ROUNDS, Strip, Task, ViolationShare,
 };
-use crate::state::model::{Dialog, Model, Run};
-use crate::state::msg::Cmd;
-use crate::tools::explorer::strings as words;
+use crate::explorer::strings as words;
 
 pub fn update(model: &mut Model, msg: ExplorerMsg) -> Vec<Cmd> {
     match msg {
@@ -27,18 +29,14 @@ pub fn update(model: &mut Model, msg: ExplorerMsg) -> Vec<Cmd> {
         ExplorerMsg::RuleSearched { position } => search_rule(model, position).unwrap_or_default(),
         ExplorerMsg::FuturesAsked => try_futures(model),
         ExplorerMsg::Paused { paused } => {
-            let Some(task) = &mut model.explorer.task else { return Vec::new() };
+            let Some(task) = model.run_states.get_mut::<Task>() else { return Vec::new() };
             task.paused = paused;
-            vec![Cmd::ExplorerPause(paused)]
-        }
-        ExplorerMsg::Stopped => {
-            model.explorer.task = None;
-            vec![Cmd::ExplorerStop]
+            vec![Command::Pause(paused).into()]
         }
         ExplorerMsg::Reported { report } => reported(model, report),
         ExplorerMsg::Opened => open_first(model),
         ExplorerMsg::Played { position } => {
-            let task = model.explorer.task.as_ref();
+            let task = state::task(model);
             let result = task.and_then(|task| task.report.check.properties.get(position));
             let found = result.and_then(|result| {
                 let violated =
@@ -48,6 +46,11 @@ pub fn update(model: &mut Model, msg: ExplorerMsg) -> Vec<Cmd> {
             found.map_or_else(Vec::new, |(link, property)| open(model, link, property))
         }
     }
+}
+
+pub fn stop(model: &mut Model) -> Vec<Cmd> {
+    model.run_states.take::<Task>();
+    vec![Command::Stop.into()]
 }
 
 fn start(model: &mut Model, draft: Draft) -> Vec<Cmd> {
@@ -62,10 +65,10 @@ fn search(model: &mut Model, draft: Draft, events: u32) -> Vec<Cmd> {
     let Some(run) = model.run() else { return Vec::new() };
     // The present run may be a counterexample, which has fewer requests than what was searched.
     let script = editor::update::searched_scenario(model);
-    let link = match (script, model.explorer.search()) {
+    let link = match (script, state::search(model)) {
         (Some(script), _) if !draft.here => import_export::link_to(&script),
         (None, Some(task))
-            if !draft.here && !task.has_failed() && !model.explorer.draft.is_of_rule =>
+            if !draft.here && !task.has_failed() && !state::draft(model).is_of_rule =>
         {
             Some(task.request.payload.clone())
         }
@@ -76,7 +79,7 @@ fn search(model: &mut Model, draft: Draft, events: u32) -> Vec<Cmd> {
 
 /// Starts a search that the latest report offers for a rule that is off.
 fn search_rule(model: &mut Model, position: usize) -> Option<Vec<Cmd>> {
-    let search = model.explorer.task.as_ref()?.report.rule_searches.get(position)?.clone();
+    let search = state::task(model)?.report.rule_searches.get(position)?.clone();
     let mut events = 0;
     if let Some(ms) = search.from_ms {
         let scenario = import_export::scenario(&search.link).ok()?;
@@ -93,28 +96,29 @@ fn search_rule(model: &mut Model, position: usize) -> Option<Vec<Cmd>> {
 
 /// The settings that the dialog offers: the latest ones, or at first a script's own budget.
 pub fn offered_draft(model: &Model) -> Draft {
-    let own = if model.explorer.task.is_none() { editor::update::budget(model) } else { None };
-    own.map_or_else(|| model.explorer.draft.clone(), |budget| Draft { budget, ..Draft::default() })
+    let own = if state::task(model).is_none() { script_budget(model) } else { None };
+    own.map_or_else(|| state::draft(model), |budget| Draft { budget, ..Draft::default() })
+}
+
+/// The budget on the `search` line of the script that runs.
+fn script_budget(model: &Model) -> Option<Budget> {
+    let (scripts, text) = model.run()?.script()?.source()?;
+    (scripts.budget)(text)?.parse().ok()
 }
 
 fn search_link(model: &mut Model, draft: Draft, events: u32, link: Option<String>) -> Vec<Cmd> {
     let search = SearchTask::Violation { events, limits: draft.limits };
-    model.explorer.draft = draft;
+    model.tool_states.insert(draft);
     begin(model, search, link)
 }
 
-/// Model-checks a script from its initial state. A `budget` that the script declares replaces the
+/// Model-checks a script from its initial state. A budget that the script declares replaces the
 /// widening rounds, and gets the default limits or, in an exercise, those of the last round.
-pub fn search_script(
-    model: &mut Model,
-    scenario: &Scenario,
-    budget: Option<Budget>,
-    is_exercise: bool,
-) -> Vec<Cmd> {
+pub fn search_script(model: &mut Model, scenario: &Scenario, purpose: Purpose) -> Vec<Cmd> {
     let rounds = Draft { rounds: &SCRIPT_ROUNDS, ..Draft::default() };
-    let draft = match budget {
+    let draft = match script_budget(model) {
         Some(budget) => rounds.round(SCRIPT_ROUNDS.len() - 1).map(|last| {
-            let limits = if is_exercise { last.limits } else { rounds.limits };
+            let limits = if purpose == Purpose::Exercise { last.limits } else { rounds.limits };
             Draft { budget, limits, ..last }
         }),
         None => rounds.round(0),
@@ -127,7 +131,7 @@ pub fn search_script(
 /// without a counterexample.
 fn next_round(model: &Model, task: &Task) -> Option<(Draft, u32)> {
     let SearchTask::Violation { events, .. } = task.request.task else { return None };
-    let draft = &model.explorer.draft;
+    let draft = &state::draft(model);
     let should_widen = task.report.outcome.is_over() && !task.has_found() && !task.has_failed();
     if !should_widen {
         return None;
@@ -147,7 +151,7 @@ fn try_futures(model: &mut Model) -> Vec<Cmd> {
     let mut events: Vec<u32> = (0..=moments).map(|moment| moment * end / moments.max(1)).collect();
     events.dedup();
     let link = import_export::link_to(&run.scenario);
-    model.explorer.strip = None;
+    model.run_states.take::<Strip>();
     begin(model, SearchTask::Futures { events, futures: FUTURES }, link)
 }
 
@@ -159,14 +163,14 @@ fn begin(model: &mut Model, search: SearchTask, link: Option<String>) -> Vec<Cmd
         report = SearchReport::failed(words::TOO_LONG.get(model.settings.lang).to_string());
         String::new()
     });
-    let draft = &model.explorer.draft;
+    let draft = &state::draft(model);
     let Draft { budget, wanted, .. } = *draft;
     let request = Rc::new(SearchRequest { task: search, payload, budget, wanted });
     let next = next_request(draft, &request).map(Rc::new);
     let is_over = report.outcome.is_over();
     let task = Task { request: request.clone(), report: Rc::new(report), paused: false };
-    model.explorer.task = Some(task);
-    if is_over { Vec::new() } else { vec![Cmd::Explore { request, next }] }
+    model.run_states.insert(task);
+    if is_over { Vec::new() } else { vec![Command::Start { request, next }.into()] }
 }
 
 /// Returns the request for the round after `request`, if the search widens automatically.
@@ -178,9 +182,9 @@ fn next_request(draft: &Draft, request: &SearchRequest) -> Option<SearchRequest>
 }
 
 fn reported(model: &mut Model, report: Rc<SearchReport>) -> Vec<Cmd> {
-    let Some(task) = &mut model.explorer.task else {
+    let Some(task) = model.run_states.get_mut::<Task>() else {
         // The task belongs to a scenario that is no longer shown.
-        return vec![Cmd::ExplorerStop];
+        return vec![Command::Stop.into()];
     };
     task.report = report;
     let task = task.clone();
@@ -195,7 +199,7 @@ fn reported(model: &mut Model, report: Rc<SearchReport>) -> Vec<Cmd> {
     if task.report.outcome.is_over() {
         model.notices.announcement = words::summary(&task, model.settings.lang);
         let is_seen = model.dialog == Some(Dialog::Explore);
-        if !is_seen && task.has_found() && model.explorer.draft.is_of_script() {
+        if !is_seen && task.has_found() && state::draft(model).is_of_script() {
             return open_first(model);
         }
         if !is_seen && task.has_found() {
@@ -203,7 +207,7 @@ fn reported(model: &mut Model, report: Rc<SearchReport>) -> Vec<Cmd> {
         }
         if model.telling.facts().is_exercise
             && let Some(run) = model.run()
-            && is_solved(&model.explorer, run)
+            && is_solved(model, run)
             && let Some(id) = run.scenario.base
         {
             return progress::mark_seen(model, id);
@@ -226,13 +230,13 @@ fn show_strip(model: &mut Model, report: &SearchReport) {
         of: share.of,
         escape: share.escape,
     });
-    let strip = Some(Rc::new(shares.collect()));
+    let strip = Strip(Rc::new(shares.collect()));
     drop(player);
-    model.explorer.strip = strip;
+    model.run_states.insert(strip);
 }
 
 fn open_first(model: &mut Model) -> Vec<Cmd> {
-    let report = model.explorer.task.as_ref().map(|task| &task.report);
+    let report = state::task(model).map(|task| &task.report);
     let found = report.and_then(|report| Some((report.payload.clone()?, report.property)));
     found.map_or_else(Vec::new, |(link, property)| open(model, link, property))
 }
@@ -241,7 +245,7 @@ fn open_first(model: &mut Model) -> Vec<Cmd> {
 /// reader sees how it comes about, and any other run at the violation of `property`. An example has
 /// no `property`, and opens at its last note.
 fn open(model: &mut Model, payload: String, property: Option<usize>) -> Vec<Cmd> {
-    let (Some(task), Ok(found)) = (model.explorer.task.clone(), import_export::scenario(&payload))
+    let (Some(task), Ok(found)) = (state::task(model).cloned(), import_export::scenario(&payload))
     else {
         return Vec::new();
     };
@@ -261,7 +265,11 @@ fn open(model: &mut Model, payload: String, property: Option<usize>) -> Vec<Cmd>
 
     // Keep the verdicts for a script, or if they link to other runs.
     let runs = task.report.check.properties.iter().filter(|result| result.run.is_some()).count();
-    model.explorer.task = (is_script || runs > 1).then_some(task);
+    if is_script || runs > 1 {
+        model.run_states.insert(task);
+    } else {
+        model.run_states.take::<Task>();
+    }
     model.dialog = None;
 
     if is_script && let Some(run) = model.run() {

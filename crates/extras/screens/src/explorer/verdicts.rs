@@ -6,22 +6,22 @@ use splitbrain_check::model_check::counterexample::Counterexample;
 use splitbrain_check::model_check::details::Caution;
 use splitbrain_check::model_check::report::{Expectation, PropertyResult, Verdict};
 use splitbrain_draw::memo::memo;
+use splitbrain_page::features::editor::mistakes::line_link;
+use splitbrain_page::features::editor::strings::at_line;
+use splitbrain_page::features::panels::checks::{class_and_word, icon};
+use splitbrain_page::state::model::Model;
+use splitbrain_page::ui::context::UiContext;
+use splitbrain_page::ui::strings::codes::Codes;
+use splitbrain_page::ui::strings::sentences;
 use splitbrain_presentation::verdict::checks::Check;
 use yew::prelude::*;
 
-use crate::features::editor::mistakes::line_link;
-use crate::features::editor::strings::at_line;
-use crate::features::panels::checks::{class_and_word, icon};
-use crate::state::explorer::{ExplorerMsg, Task};
-use crate::tools::explorer::strings as words;
-use crate::ui::context::{RenderContext, UiContext};
-use crate::ui::strings::codes::Codes;
-use crate::ui::strings::sentences;
+use crate::explorer::state::{ExplorerMsg, Task, search};
+use crate::explorer::strings as words;
 
 /// The verdicts below a script, under a line that sums them up.
-pub fn below_script(context: &RenderContext) -> Html {
-    let Some(task) = context.model.explorer.search() else { return Html::default() };
-    memo(draw_below_script, (context.ui.clone(), task.clone()))
+pub fn below_script(ui: &UiContext, model: &Model) -> Html {
+    search(model).map_or_default(|task| memo(draw_below_script, (ui.clone(), task.clone())))
 }
 
 fn draw_below_script((ui, task): &(UiContext, Task)) -> Html {

@@ -8,7 +8,7 @@ use splitbrain_draw::scrubber::percent;
 use splitbrain_sim::time::Time;
 use yew::prelude::*;
 
-use crate::state::explorer::ViolationShare;
+use crate::explorer::state::ViolationShare;
 
 /// A moment is drawn darker the more of its futures break a property.
 pub(crate) fn violation_shares(

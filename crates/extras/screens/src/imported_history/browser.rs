@@ -3,13 +3,13 @@
 use std::cell::RefCell;
 use std::rc::Rc;
 
+use splitbrain_page::shell::store::Store;
+use splitbrain_page::state::msg::Msg;
 use web_sys::Worker;
 
-use crate::shell::browser::spawn::{WorkerEvent, post, spawn};
-use crate::shell::browser::worker::HISTORY;
-use crate::shell::store::Store;
-use crate::state::imported_history::HistoryMsg;
-use crate::state::msg::Msg;
+use crate::browser::messages::HISTORY;
+use crate::browser::spawn::{WorkerEvent, post, spawn};
+use crate::imported_history::msg::HistoryMsg;
 
 thread_local! {
     /// The worker of the current check. A new request replaces it.
@@ -36,7 +36,7 @@ fn stop() {
 
 fn reply(store: &Rc<Store>, text: &str) {
     let reply = text.to_string();
-    store.dispatch(Msg::ImportedHistory(HistoryMsg::CheckReplied { reply }));
+    store.dispatch(Msg::from(HistoryMsg::CheckReplied { reply }));
 }
 
 fn start(store: &Rc<Store>, request: String) -> Option<Worker> {

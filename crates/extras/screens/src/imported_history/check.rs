@@ -8,14 +8,15 @@ use splitbrain_import::history::view::levels::{named, notes};
 use splitbrain_import::history::view::limits::Limits;
 use splitbrain_import::history::view::verdicts::{Stage as Reached, Verdicts};
 use splitbrain_import::history::view::worker;
+use splitbrain_page::shell::store::effect;
+use splitbrain_page::state::msg::{Cmd, Msg};
+use splitbrain_page::ui::context::UiContext;
 use yew::functional::Hook;
 use yew::prelude::*;
 
-use crate::state::imported_history::HistoryMsg;
-use crate::state::msg::{Cmd, Msg};
-use crate::tools::imported_history::opened::{Opened, Stage, View};
-use crate::tools::imported_history::strings as words;
-use crate::ui::context::UiContext;
+use crate::imported_history::msg::{CheckHistory, HistoryMsg};
+use crate::imported_history::opened::{Opened, Stage, View};
+use crate::imported_history::strings as words;
 
 /// The limits of a check on the main thread, used when there is no worker. They are low because the
 /// page freezes meanwhile.
@@ -51,7 +52,7 @@ impl Opened {
         let outcomes = self.outcomes.clone();
         let request =
             worker::request_with(number, &self.files, &self.options, &self.choices, outcomes);
-        vec![Cmd::CheckHistory { request: Some(request) }]
+        vec![effect::command(CheckHistory(Some(request)))]
     }
 
     /// Handles a worker's reply, and stops the worker unless more replies for this check will
@@ -95,7 +96,7 @@ impl Opened {
 }
 
 fn stop() -> Vec<Cmd> {
-    vec![Cmd::CheckHistory { request: None }]
+    vec![effect::command(CheckHistory(None))]
 }
 
 /// Draws the Cancel button, and starts the check on first render.
@@ -105,7 +106,7 @@ pub fn start_and_cancel(ui: &UiContext, check: &Check) -> Html {
 }
 
 pub fn cancel(ui: &UiContext) -> Html {
-    let onclick = ui.on_click(Msg::ImportedHistory(HistoryMsg::CheckCanceled));
+    let onclick = ui.on_click(Msg::from(HistoryMsg::CheckCanceled));
     html! { <button type="button" class="small" {onclick}>{ ui.t(words::CANCEL) }</button> }
 }
 
@@ -118,8 +119,6 @@ struct StartProps {
 #[hook]
 fn use_start(props: &StartProps) -> Html {
     let send = props.ui.send.clone();
-    use_effect_with(props.number, move |_| {
-        send.emit(Msg::ImportedHistory(HistoryMsg::CheckAwaited))
-    });
+    use_effect_with(props.number, move |_| send.emit(Msg::from(HistoryMsg::CheckAwaited)));
     cancel(&props.ui)
 }

@@ -15,14 +15,14 @@ use splitbrain_import::history::layout::faults::{FaultMark, marks};
 use splitbrain_layout::Rect;
 use splitbrain_layout::font::Font;
 use splitbrain_layout::lane_bars::OperationBar;
+use splitbrain_page::state::msg::Msg;
+use splitbrain_page::ui::context::UiContext;
 use yew::functional::Hook;
 use yew::prelude::*;
 
-use crate::state::imported_history::HistoryMsg;
-use crate::state::msg::Msg;
-use crate::tools::imported_history::opened::View;
-use crate::tools::imported_history::strings as words;
-use crate::ui::context::UiContext;
+use crate::imported_history::msg::HistoryMsg;
+use crate::imported_history::opened::View;
+use crate::imported_history::strings as words;
 
 const ID: &str = "history";
 /// The margins to the left and right of the lanes, in pixels.
@@ -193,7 +193,7 @@ fn lane(row: &LaneRow, axis: &TimeAxis, others: &str) -> Html {
 fn bar_of(ui: &UiContext, view: &View, bar: &OperationBar) -> Html {
     let is_picked = view.operation == Some(bar.operation);
     let picked = (!is_picked).then_some(bar.operation);
-    let msg = Msg::ImportedHistory(HistoryMsg::OperationPicked { operation: picked });
+    let msg = Msg::from(HistoryMsg::OperationPicked { operation: picked });
     html! {
         <g class={classes!("pick", is_picked.then_some("picked"))} onclick={ui.on_click(msg)}>
             { operation(ID, bar) }
@@ -216,7 +216,7 @@ impl Zoom {
         let first = self.whole.start as f64;
         let start = start.clamp(first, first + whole - length) as u64;
         let span = start..start + length as u64;
-        self.ui.send.emit(Msg::ImportedHistory(HistoryMsg::SpanPicked { span }));
+        self.ui.send.emit(Msg::from(HistoryMsg::SpanPicked { span }));
     }
 
     fn length(&self) -> f64 {

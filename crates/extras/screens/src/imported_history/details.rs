@@ -7,14 +7,14 @@ use splitbrain_import::history::read::{End, Form, Format, Operation, Place};
 use splitbrain_import::history::view::accesses::accesses;
 use splitbrain_import::history::view::lines::{Line, lines_around};
 use splitbrain_import::history::view::proof::{Proof, answer, value_text};
+use splitbrain_page::state::model::Model;
+use splitbrain_page::state::sharing::Copied;
+use splitbrain_page::ui::context::UiContext;
 use yew::prelude::*;
 
-use crate::state::imported_history::HistoryMsg;
-use crate::state::model::Model;
-use crate::state::sharing::Copied;
-use crate::tools::imported_history::opened::{Judged, View};
-use crate::tools::imported_history::strings as words;
-use crate::ui::context::UiContext;
+use crate::imported_history::msg::HistoryMsg;
+use crate::imported_history::opened::{Judged, View};
+use crate::imported_history::strings as words;
 
 /// The number of lines shown on each side of the selected operation's response.
 const LINES: u32 = 8;

@@ -1,22 +1,22 @@
 //! The page shown without a history: how to open one, examples, and the last file's parse error.
 
 use splitbrain_base::lang::LocalizedText;
+use splitbrain_page::state::msg::Msg;
+use splitbrain_page::ui::context::UiContext;
 use yew::prelude::*;
 
-use crate::state::imported_history::HistoryMsg;
-use crate::state::msg::Msg;
-use crate::tools::imported_history::examples::EXAMPLES;
-use crate::tools::imported_history::opened::Opened;
-use crate::tools::imported_history::options::fields;
-use crate::tools::imported_history::strings as words;
-use crate::ui::context::UiContext;
+use crate::imported_history::examples::EXAMPLES;
+use crate::imported_history::msg::HistoryMsg;
+use crate::imported_history::opened::Opened;
+use crate::imported_history::options::fields;
+use crate::imported_history::strings as words;
 
 const PORCUPINE: &str =
     r#"{"ClientId": 0, "Input": {"Op": "get"}, "Call": 10, "Output": 3, "Return": 20}"#;
 
 pub fn import(ui: &UiContext, failed: Option<(&Opened, &LocalizedText)>) -> Html {
     let examples = EXAMPLES.iter().enumerate().map(|(example, one)| {
-        let msg = Msg::ImportedHistory(HistoryMsg::ExampleOpened { example });
+        let msg = Msg::from(HistoryMsg::ExampleOpened { example });
         html! {
             <li>
                 <button type="button" onclick={ui.on_click(msg)}>

@@ -1,13 +1,11 @@
-//! The messages and interface of an imported history's page, as far as the first download needs
-//! them.
+//! The messages of an imported history's page, and its command.
 
-use std::any::Any;
-use std::cell::RefCell;
 use std::ops::Range;
-use std::rc::Rc;
 
-use crate::state::imported_file::ImportedFile;
-use crate::state::msg::Cmd;
+use splitbrain_page::shell::store::effect::Effect;
+use splitbrain_page::state::msg::{Msg, Opaque};
+
+use crate::imported_history::INFO;
 
 #[derive(Clone, Debug, PartialEq)]
 pub enum HistoryMsg {
@@ -62,15 +60,18 @@ pub enum HistoryMsg {
     ProofCopied,
 }
 
-/// The state of the history page, behind a trait so that its code stays in its chunk.
-pub trait HistoryPage: Any {
-    /// Continues parsing and checking while `has_time` holds. Returns whether it has finished.
-    fn work(&mut self, has_time: &dyn Fn() -> bool) -> bool;
-    /// Whether its history was pasted, so that no file has it.
-    fn is_pasted(&self) -> bool;
-    /// The history as its tab keeps it, once there is one.
-    fn file(&self) -> Option<ImportedFile>;
-    fn update(&mut self, msg: HistoryMsg) -> Vec<Cmd>;
+impl From<HistoryMsg> for Msg {
+    fn from(msg: HistoryMsg) -> Msg {
+        Msg::Tool { id: INFO.id, msg: Opaque::new(msg) }
+    }
 }
 
-pub type SharedHistoryPage = Rc<RefCell<dyn HistoryPage>>;
+/// Cancels the worker's check, and starts the one with this request, if any.
+pub struct CheckHistory(pub Option<String>);
+
+impl Effect for CheckHistory {
+    #[cfg(all(browser, not(test)))]
+    fn run(&self, store: &std::rc::Rc<splitbrain_page::shell::store::Store>) {
+        crate::imported_history::browser::judge(store, self.0.clone());
+    }
+}

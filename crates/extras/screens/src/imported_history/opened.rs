@@ -1,6 +1,7 @@
 //! The state of the history page: a file that is parsed incrementally and then checked, and the
 //! part of it that is shown.
 
+use std::cell::RefCell;
 use std::ops::{Deref, Range};
 use std::rc::Rc;
 
@@ -13,18 +14,19 @@ use splitbrain_import::history::view::proof::Proof;
 use splitbrain_import::history::view::search::find;
 use splitbrain_import::history::view::{Choices, ImportedHistory};
 use splitbrain_import::interface::Interface;
+use splitbrain_page::features::notices::problems::sentence;
+use splitbrain_page::state::imported_file::ImportedFile;
+use splitbrain_page::state::model::Model;
+use splitbrain_page::state::msg::Cmd;
+use splitbrain_page::state::sharing::Copied;
 use splitbrain_scenario::encoding::DecodedFile;
 
-use crate::features::notices::problems::sentence;
-use crate::state::imported_file::ImportedFile;
-use crate::state::imported_history::{HistoryMsg, HistoryPage};
-use crate::state::msg::Cmd;
-use crate::state::sharing::Copied;
-use crate::tools::imported_history::check::Check;
-use crate::tools::imported_history::examples::EXAMPLES;
-use crate::tools::imported_history::open::File;
-use crate::tools::imported_history::search::next_of;
-use crate::tools::imported_history::strings as words;
+use crate::files::File;
+use crate::imported_history::check::Check;
+use crate::imported_history::examples::EXAMPLES;
+use crate::imported_history::msg::HistoryMsg;
+use crate::imported_history::search::next_of;
+use crate::imported_history::strings as words;
 
 /// The bytes parsed in one step, which takes a frame or two.
 const BYTES_AT_ONCE: usize = 512 << 10;
@@ -221,7 +223,7 @@ impl Opened {
         opened
     }
 
-    /// Opens what [`HistoryPage::file`] has returned; `None` if it is damaged.
+    /// Opens what [`Opened::file`] has returned; `None` if it is damaged.
     pub fn of_kept(file: ImportedFile) -> Option<Opened> {
         let (name, typed) = serde_json::from_str(&file.settings).ok()?;
         let files = serde_json::from_str(&file.content).ok()?;
@@ -298,34 +300,20 @@ impl Opened {
             look(view);
         }
     }
-}
 
-/// The texts of the files, within the size limit. Files of the same name are numbered, because
-/// browsers don't reveal their folders.
-fn decode(files: &[File]) -> Result<Files, LocalizedText> {
-    if files.iter().map(|(_, file)| file.bytes.len()).sum::<usize>() > HISTORY_BYTES_MAX {
-        return Err(words::too_long(HISTORY_BYTES_MAX >> 20));
-    }
-    let decoded = files.iter().zip(1..).map(|((name, file), number)| {
-        let is_unique = files.iter().filter(|(other, _)| other == name).count() == 1;
-        let name = if is_unique { name.to_string() } else { format!("{name} #{number}") };
-        let text = file.valid_content().map_err(|error| sentence(&error.refusal(&name)))?;
-        Ok((name, text.into_owned()))
-    });
-    Ok(Files::new(decoded.collect::<Result<Vec<_>, LocalizedText>>()?))
-}
-
-impl HistoryPage for Opened {
-    fn is_pasted(&self) -> bool {
+    /// Whether its history was pasted, so that no file has it.
+    pub fn is_pasted(&self) -> bool {
         self.name.is_empty() && !matches!(self.stage, Stage::Waiting)
     }
 
-    fn file(&self) -> Option<ImportedFile> {
+    /// The history as its tab keeps it, once there is one.
+    pub fn file(&self) -> Option<ImportedFile> {
         let settings = serde_json::to_string(&(&self.name, &self.typed)).ok()?;
         Some(ImportedFile { content: self.content.clone()?, settings })
     }
 
-    fn work(&mut self, has_time: &dyn Fn() -> bool) -> bool {
+    /// Continues parsing and checking while `has_time` holds. Returns whether it has finished.
+    pub fn work(&mut self, has_time: &dyn Fn() -> bool) -> bool {
         while self.has_work() {
             self.step();
             if self.has_work() && !has_time() {
@@ -335,7 +323,7 @@ impl HistoryPage for Opened {
         true
     }
 
-    fn update(&mut self, msg: HistoryMsg) -> Vec<Cmd> {
+    pub fn update(&mut self, msg: HistoryMsg) -> Vec<Cmd> {
         match msg {
             HistoryMsg::ExampleOpened { example } => {
                 if let Some(example) = EXAMPLES.get(example) {
@@ -373,4 +361,24 @@ impl HistoryPage for Opened {
         }
         Vec::new()
     }
+}
+
+/// The texts of the files, within the size limit. Files of the same name are numbered, because
+/// browsers don't reveal their folders.
+fn decode(files: &[File]) -> Result<Files, LocalizedText> {
+    if files.iter().map(|(_, file)| file.bytes.len()).sum::<usize>() > HISTORY_BYTES_MAX {
+        return Err(words::too_long(HISTORY_BYTES_MAX >> 20));
+    }
+    let decoded = files.iter().zip(1..).map(|((name, file), number)| {
+        let is_unique = files.iter().filter(|(other, _)| other == name).count() == 1;
+        let name = if is_unique { name.to_string() } else { format!("{name} #{number}") };
+        let text = file.valid_content().map_err(|error| sentence(&error.refusal(&name)))?;
+        Ok((name, text.into_owned()))
+    });
+    Ok(Files::new(decoded.collect::<Result<Vec<_>, LocalizedText>>()?))
+}
+
+/// The open history. It is read between frames, while the model is only borrowed.
+pub fn opened(model: &Model) -> Option<&RefCell<Opened>> {
+    model.tool_states.get()
 }

@@ -7,13 +7,13 @@ use splitbrain_import::history::controls;
 use splitbrain_import::history::read::{Field, Form, Format, Keys, Order, parse_function};
 use splitbrain_import::history::view::model::Model as Object;
 use splitbrain_import::interface::Control;
+use splitbrain_page::state::msg::Msg;
+use splitbrain_page::ui::context::UiContext;
 use yew::prelude::*;
 
-use crate::state::imported_history::HistoryMsg;
-use crate::state::msg::Msg;
-use crate::tools::imported_history::opened::{Judged, Opened};
-use crate::tools::imported_history::strings as words;
-use crate::ui::context::UiContext;
+use crate::imported_history::msg::HistoryMsg;
+use crate::imported_history::opened::{Judged, Opened};
+use crate::imported_history::strings as words;
 
 /// The value of a switch that is on.
 const ON: &str = "on";
@@ -160,10 +160,7 @@ impl Fields<'_> {
         value: impl Fn(String) -> String + 'static,
     ) -> Callback<Event> {
         self.ui.on_value(move |text| {
-            Some(Msg::ImportedHistory(HistoryMsg::OptionSet {
-                name: control.name,
-                value: value(text),
-            }))
+            Some(Msg::from(HistoryMsg::OptionSet { name: control.name, value: value(text) }))
         })
     }
 

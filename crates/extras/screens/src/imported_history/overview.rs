@@ -12,14 +12,14 @@ use splitbrain_import::history::view::Status;
 use splitbrain_import::history::view::proof::seconds;
 use splitbrain_layout::font::Font;
 use splitbrain_layout::{Point, Rect};
+use splitbrain_page::state::msg::Msg;
+use splitbrain_page::ui::context::UiContext;
 use yew::functional::Hook;
 use yew::prelude::*;
 
-use crate::state::imported_history::HistoryMsg;
-use crate::state::msg::Msg;
-use crate::tools::imported_history::opened::View;
-use crate::tools::imported_history::strings as words;
-use crate::ui::context::UiContext;
+use crate::imported_history::msg::HistoryMsg;
+use crate::imported_history::opened::View;
+use crate::imported_history::strings as words;
 
 /// The margins of the bars in pixels. The right one holds the columns of numbers.
 const LEFT: f64 = 76.0;
@@ -105,7 +105,7 @@ fn use_overview(props: &OverviewProps) -> Html {
             let Some(drag) = &*drag else { return };
             let time = axis.time_at(surface.local(&element, &event).x);
             let span = drag.dragged(time, &axis);
-            send.emit(Msg::ImportedHistory(HistoryMsg::SpanPicked { span }));
+            send.emit(Msg::from(HistoryMsg::SpanPicked { span }));
         })
     };
     let let_go = {
@@ -217,7 +217,7 @@ fn key(ui: &UiContext, view: &View, at: usize, has_count: bool) -> Html {
     };
 
     let name = key.name.as_ref().map(ToString::to_string).unwrap_or_default();
-    let msg = Msg::ImportedHistory(HistoryMsg::KeyPicked { key: at });
+    let msg = Msg::from(HistoryMsg::KeyPicked { key: at });
 
     html! {
         <li>

@@ -1,40 +1,31 @@
 //! The layout of the history page: the verdict and charts in the centre, between the file's options
 //! and the selected operation.
 
-use std::any::Any;
-
 use splitbrain_base::lang::Lang;
 use splitbrain_draw::memo::memo;
 use splitbrain_import::history::layout::time_text;
 use splitbrain_import::history::read::End;
+use splitbrain_page::features::notices::banner::banner;
+use splitbrain_page::features::panels::header;
+use splitbrain_page::state::model::Model;
+use splitbrain_page::state::msg::Msg;
+use splitbrain_page::state::settings::Layout;
+use splitbrain_page::ui::context::UiContext;
 use yew::prelude::*;
 
-use crate::features::notices::banner::banner;
-use crate::features::panels::header;
-use crate::state::imported_history::HistoryMsg;
-use crate::state::model::Model;
-use crate::state::msg::Msg;
-use crate::state::settings::Layout;
-use crate::tools::imported_history::check::start_and_cancel;
-use crate::tools::imported_history::close_up::{CloseUpProps, close_up};
-use crate::tools::imported_history::details::details;
-use crate::tools::imported_history::import::import;
-use crate::tools::imported_history::opened::{Judged, Opened, Stage, View};
-use crate::tools::imported_history::options::{AssumedProps, assumed, fields};
-use crate::tools::imported_history::overview::{OverviewProps, overview};
-use crate::tools::imported_history::search::search;
-use crate::tools::imported_history::strings as words;
-use crate::tools::imported_history::verdict::{heading, headline};
-use crate::ui::context::UiContext;
+use crate::imported_history::check::start_and_cancel;
+use crate::imported_history::close_up::{CloseUpProps, close_up};
+use crate::imported_history::details::details;
+use crate::imported_history::import::import;
+use crate::imported_history::msg::HistoryMsg;
+use crate::imported_history::opened::{Judged, Opened, Stage, View};
+use crate::imported_history::options::{AssumedProps, assumed, fields};
+use crate::imported_history::overview::{OverviewProps, overview};
+use crate::imported_history::search::search;
+use crate::imported_history::strings as words;
+use crate::imported_history::verdict::{heading, headline};
 
-pub fn page(ui: &UiContext, model: &Model) -> Html {
-    let Some(page) = &model.imported_history else { return Html::default() };
-    let page = page.borrow();
-    let page: &dyn Any = &*page;
-    page.downcast_ref().map(|opened| all(ui, model, opened)).unwrap_or_default()
-}
-
-fn all(ui: &UiContext, model: &Model, opened: &Opened) -> Html {
+pub fn page(ui: &UiContext, model: &Model, opened: &Opened) -> Html {
     let body = match &opened.stage {
         Stage::Waiting => import(ui, None),
         Stage::Failed(why) => import(ui, Some((opened, why))),
@@ -171,7 +162,7 @@ fn faults(ui: &UiContext, view: &View) -> Html {
         let text = time_text(fault.span.start, 100_000_000, has_times);
         let margin = (fault.span.end - fault.span.start).max(1);
         let span = fault.span.start.saturating_sub(margin / 2)..fault.span.end + margin / 2;
-        let msg = Msg::ImportedHistory(HistoryMsg::SpanPicked { span });
+        let msg = Msg::from(HistoryMsg::SpanPicked { span });
         html! {
             <li>
                 <button type="button" class="quiet" onclick={ui.on_click(msg)}>

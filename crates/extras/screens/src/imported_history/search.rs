@@ -2,13 +2,13 @@
 
 use splitbrain_draw::memo::memo;
 use splitbrain_import::history::view::search::{Found, find};
+use splitbrain_page::state::msg::Msg;
+use splitbrain_page::ui::context::UiContext;
 use yew::prelude::*;
 
-use crate::state::imported_history::HistoryMsg;
-use crate::state::msg::Msg;
-use crate::tools::imported_history::opened::{Judged, View};
-use crate::tools::imported_history::strings as words;
-use crate::ui::context::UiContext;
+use crate::imported_history::msg::HistoryMsg;
+use crate::imported_history::opened::{Judged, View};
+use crate::imported_history::strings as words;
 
 #[derive(PartialEq)]
 struct SearchProps {
@@ -26,7 +26,7 @@ pub fn search(ui: &UiContext, view: &View) -> Html {
 
 fn draw(props: &SearchProps) -> Html {
     let SearchProps { ui, judged, query, operation } = props;
-    let seek = ui.on_value(|text| Some(Msg::ImportedHistory(HistoryMsg::Searched { text })));
+    let seek = ui.on_value(|text| Some(Msg::from(HistoryMsg::Searched { text })));
     let found = find(judged, query);
     let is_missing = found.is_empty() && !query.is_empty();
     html! {
@@ -50,7 +50,7 @@ fn next_match_button(ui: &UiContext, found: &Found, picked: Option<usize>) -> Ht
     let place = picked.and_then(|picked| operations.binary_search(&picked).ok());
     let next = next_of(operations, picked);
     let text = words::found(*kind, place, operations.len(), ui.lang);
-    let msg = Msg::ImportedHistory(HistoryMsg::OperationSought { operation: next });
+    let msg = Msg::from(HistoryMsg::OperationSought { operation: next });
     html! { <button type="button" class="small" onclick={ui.on_click(msg)}>{ text }</button> }
 }
 

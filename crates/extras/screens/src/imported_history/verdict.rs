@@ -2,15 +2,15 @@
 
 use splitbrain_import::history::view::Status;
 use splitbrain_import::history::view::proof::seconds;
+use splitbrain_page::features::lanes::verdicts::sentences;
+use splitbrain_page::state::msg::Msg;
+use splitbrain_page::ui::context::UiContext;
 use yew::prelude::*;
 
-use crate::features::lanes::verdicts::sentences;
-use crate::state::imported_history::HistoryMsg;
-use crate::state::msg::Msg;
-use crate::tools::imported_history::check::cancel;
-use crate::tools::imported_history::opened::View;
-use crate::tools::imported_history::strings as words;
-use crate::ui::context::UiContext;
+use crate::imported_history::check::cancel;
+use crate::imported_history::msg::HistoryMsg;
+use crate::imported_history::opened::View;
+use crate::imported_history::strings as words;
 
 pub fn headline(ui: &UiContext, view: &View) -> Html {
     let broken = view.breaks();
@@ -59,7 +59,7 @@ fn chips(ui: &UiContext, view: &View) -> Html {
         if level.standing.proof().is_none() {
             return html! { <span {class}>{ text }</span> };
         }
-        let msg = Msg::ImportedHistory(HistoryMsg::LevelPicked { level: at });
+        let msg = Msg::from(HistoryMsg::LevelPicked { level: at });
         let is_shown = view.level == Some(at);
         html! {
             <button
@@ -89,7 +89,7 @@ pub fn heading(ui: &UiContext, view: &View) -> Html {
 
     let breaks = view.breaks();
     let step = |label, sign: &'static str, forward| {
-        let msg = Msg::ImportedHistory(HistoryMsg::BreakStepped { forward });
+        let msg = Msg::from(HistoryMsg::BreakStepped { forward });
         html! {
             <button
                 type="button" class="quiet small" aria-label={ui.t(label)} title={ui.t(label)}

@@ -2,12 +2,12 @@
 
 use splitbrain_base::lang::StaticText;
 use splitbrain_import::trace::read::{Assumption, Setting};
+use splitbrain_page::state::msg::Msg;
+use splitbrain_page::ui::context::UiContext;
 use yew::prelude::*;
 
-use crate::state::imported_trace::{ImportedTrace, ImportedTraceMsg};
-use crate::state::msg::Msg;
-use crate::tools::imported_trace::strings as words;
-use crate::ui::context::UiContext;
+use crate::imported_trace::state::{ImportedTrace, ImportedTraceMsg};
+use crate::imported_trace::strings as words;
 
 pub fn assumptions(ui: &UiContext, opened: &ImportedTrace) -> Html {
     let all = &opened.report.assumptions;
@@ -48,9 +48,8 @@ fn is_lanes(opened: &ImportedTrace, assumed: &Assumption) -> bool {
 
 fn control(ui: &UiContext, label: StaticText, assumed: &Assumption, given: Option<&str>) -> Html {
     let setting = assumed.setting;
-    let pick = ui.on_value(move |value| {
-        Some(Msg::ImportedTrace(ImportedTraceMsg::SettingPicked { setting, value }))
-    });
+    let pick = ui
+        .on_value(move |value| Some(Msg::from(ImportedTraceMsg::SettingPicked { setting, value })));
 
     let automatic = match given {
         Some(_) => ui.t(words::AUTOMATIC).to_string(),
@@ -90,7 +89,7 @@ fn checkboxes(ui: &UiContext, assumed: &Assumption) -> Html {
         let value = toggled.map(String::as_str).collect::<Vec<_>>().join(",");
         let toggle = ui.on_value(move |_| {
             let value = value.clone();
-            Some(Msg::ImportedTrace(ImportedTraceMsg::SettingPicked { setting, value }))
+            Some(Msg::from(ImportedTraceMsg::SettingPicked { setting, value }))
         });
         html! {
             <label key={choice.as_str()}>

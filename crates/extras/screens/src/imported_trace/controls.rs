@@ -3,12 +3,12 @@
 
 use splitbrain_base::lang::StaticText;
 use splitbrain_import::trace::read::{EVENTS_SHOWN_MAX, Event, Order, Origin, Rule, Setting};
+use splitbrain_page::state::msg::Msg;
+use splitbrain_page::ui::context::UiContext;
 use yew::prelude::*;
 
-use crate::state::imported_trace::{ImportedTrace, ImportedTraceMsg};
-use crate::state::msg::Msg;
-use crate::tools::imported_trace::strings as words;
-use crate::ui::context::UiContext;
+use crate::imported_trace::state::{ImportedTrace, ImportedTraceMsg};
+use crate::imported_trace::strings as words;
 
 /// Buttons that move the window, if not all events are shown at once.
 pub fn window(ui: &UiContext, opened: &ImportedTrace) -> Html {
@@ -23,7 +23,7 @@ pub fn window(ui: &UiContext, opened: &ImportedTrace) -> Html {
     let end = whole.events.len() as u32 - 1;
     let earlier = first.saturating_sub(EVENTS_SHOWN_MAX as u32);
     let button = |label: StaticText, from: u32, is_end: bool| {
-        let msg = Msg::ImportedTrace(ImportedTraceMsg::WindowMoved { from });
+        let msg = Msg::from(ImportedTraceMsg::WindowMoved { from });
         html! {
             <button type="button" disabled={is_end} onclick={ui.on_click(msg)}>
                 { ui.t(label) }
@@ -49,7 +49,7 @@ pub fn beside(ui: &UiContext, opened: &ImportedTrace) -> Html {
 
     let pick = ui.on_value(|part| {
         let part = Some(part).filter(|part| !part.is_empty());
-        Some(Msg::ImportedTrace(ImportedTraceMsg::PartCompared { part }))
+        Some(Msg::from(ImportedTraceMsg::PartCompared { part }))
     });
 
     let chosen = opened.source.beside.as_ref();
@@ -82,7 +82,7 @@ pub fn time(ui: &UiContext, opened: &ImportedTrace) -> Html {
     if !opened.whole.has_time {
         return Html::default();
     }
-    let switch = ui.on_value(|_| Some(Msg::ImportedTrace(ImportedTraceMsg::TimeSwitched)));
+    let switch = ui.on_value(|_| Some(Msg::from(ImportedTraceMsg::TimeSwitched)));
     html! {
         <label class="check">
             <input type="checkbox" checked={opened.source.by_time} onchange={switch} />
@@ -104,9 +104,9 @@ pub fn hosts(ui: &UiContext, opened: &ImportedTrace) -> Html {
         let switched = host.clone();
         let switch = ui.on_value(move |_| {
             let host = switched.clone();
-            Some(Msg::ImportedTrace(ImportedTraceMsg::HostSwitched { host }))
+            Some(Msg::from(ImportedTraceMsg::HostSwitched { host }))
         });
-        let raise = Msg::ImportedTrace(ImportedTraceMsg::HostRaised { host: host.clone() });
+        let raise = Msg::from(ImportedTraceMsg::HostRaised { host: host.clone() });
         let label = words::raise(host);
         let label = ui.localized(&label).to_string();
         html! {
@@ -154,14 +154,14 @@ pub fn rule(ui: &UiContext, opened: &ImportedTrace) -> Html {
         Callback::from(move |event: InputEvent| {
             let mut rule = rule.clone();
             change(&mut rule, platform.value(&event));
-            send.emit(Msg::ImportedTrace(ImportedTraceMsg::RuleTyped { rule }));
+            send.emit(Msg::from(ImportedTraceMsg::RuleTyped { rule }));
         })
     };
     let entered = {
         let send = ui.send.clone();
         Callback::from(move |event: SubmitEvent| {
             event.prevent_default();
-            send.emit(Msg::ImportedTrace(ImportedTraceMsg::RuleEntered));
+            send.emit(Msg::from(ImportedTraceMsg::RuleEntered));
         })
     };
 
@@ -180,7 +180,7 @@ pub fn rule(ui: &UiContext, opened: &ImportedTrace) -> Html {
 
     let examples = words::RULE_EXAMPLES.into_iter().map(|expression| {
         let rule = Rule { expression: expression.to_string(), ..rule.clone() };
-        let msg = Msg::ImportedTrace(ImportedTraceMsg::RuleTyped { rule });
+        let msg = Msg::from(ImportedTraceMsg::RuleTyped { rule });
         html! {
             <li>
                 <button type="button" onclick={ui.on_click(msg)}>

@@ -4,18 +4,18 @@ use std::rc::Rc;
 
 use splitbrain_draw::memo::memo_in_list;
 use splitbrain_import::trace::read::axis::{Axis, TimeUnit};
+use splitbrain_page::features::panels::log::list;
+use splitbrain_page::features::panels::strings::LOG_FUTURE;
+use splitbrain_page::state::selection::{Selection, SelectionMsg};
+use splitbrain_page::ui::context::{RenderContext, UiContext};
+use splitbrain_page::ui::controls::reveal::reveal;
 use splitbrain_presentation::player::EventView;
+use splitbrain_presentation::text::fault_words::node_name;
 use splitbrain_sim::time::Time;
 use yew::prelude::*;
 
-use crate::features::panels::log::list;
-use crate::features::panels::strings::LOG_FUTURE;
-use crate::state::imported_trace::ImportedTrace;
-use crate::state::selection::{Selection, SelectionMsg};
-use crate::tools::imported_trace::strings as words;
-use crate::ui::context::{RenderContext, UiContext};
-use crate::ui::controls::reveal::reveal;
-use crate::ui::strings::faults::node_name;
+use crate::imported_trace::state::ImportedTrace;
+use crate::imported_trace::strings as words;
 
 /// The CSS ships in this chunk to keep it out of the first download.
 const STYLES: &str = include_str!("../../../../../www/styles/trace.css");
@@ -26,7 +26,7 @@ const ROW_CHARS_MAX: usize = 500;
 
 pub fn events(context: &RenderContext) -> Html {
     let RenderContext { ui, model, run, derived, .. } = *context;
-    let Some(opened) = &model.imported_trace else { return Html::default() };
+    let Some(opened) = ImportedTrace::of(model) else { return Html::default() };
     let applied = run.playhead.applied;
 
     let rows = derived.log.rows.iter().map(|event| {

@@ -2,13 +2,13 @@
 
 use splitbrain_base::lang::LocalizedText;
 use splitbrain_import::trace::read::TraceLink;
+use splitbrain_page::features::notices::problems::sentence;
+use splitbrain_page::features::sharing::exports::check_length;
 use splitbrain_presentation::export::Format;
 use splitbrain_presentation::player::Player;
 use splitbrain_renderer::trace::{self, Purpose};
 
-use crate::features::notices::problems::sentence;
-use crate::features::sharing::exports::check_length;
-use crate::state::imported_trace::ImportedTrace;
+use crate::imported_trace::state::ImportedTrace;
 
 pub fn export(opened: &ImportedTrace, format: Format) -> Result<String, LocalizedText> {
     let reading = opened.source.read_with(&opened.options).map_err(|it| sentence(&it.message()))?;

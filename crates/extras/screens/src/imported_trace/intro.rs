@@ -1,10 +1,9 @@
 //! What the trace viewer does, with an example and a way to open a file.
 
 use splitbrain_base::words;
+use splitbrain_page::state::msg::Msg;
+use splitbrain_page::ui::context::UiContext;
 use yew::prelude::*;
-
-use crate::state::msg::Msg;
-use crate::ui::context::UiContext;
 
 words! {
     TITLE: "Open a trace or a log", "打开追踪记录或日志";

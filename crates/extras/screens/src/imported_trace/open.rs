@@ -2,15 +2,18 @@
 
 use splitbrain_base::localized;
 use splitbrain_import::trace::read::{self as imported_trace, Options, Setting, Source, TraceLink};
+use splitbrain_page::features::notices::problems::{file_not_here, sentence};
+use splitbrain_page::features::open::fail;
+use splitbrain_page::state::imported_file::ImportedFile;
+use splitbrain_page::state::model::Model;
+use splitbrain_page::state::msg::Cmd;
+use splitbrain_page::tool::toolbox::Replay;
 use splitbrain_presentation::player::LocalizedText;
+use splitbrain_renderer::input::{InputKind, classify_decoded};
 
-use crate::features::notices::problems::{file_not_here, sentence};
-use crate::features::open::fail;
-use crate::state::imported_file::{ImportedFile, TRACE_ADDRESS};
-use crate::state::imported_trace::{ImportedTrace, Replay};
-use crate::state::model::Model;
-use crate::state::msg::Cmd;
-use crate::tools::imported_trace::update;
+use crate::files::File;
+use crate::imported_trace::state::ImportedTrace;
+use crate::imported_trace::{INFO, update};
 
 pub fn link(model: &mut Model, link: &str, is_pasted: bool) -> Vec<Cmd> {
     if is_bare_address(link) {
@@ -19,7 +22,9 @@ pub fn link(model: &mut Model, link: &str, is_pasted: bool) -> Vec<Cmd> {
     match imported_trace::decode_with(link) {
         Ok((linked, options)) => {
             let cmds = update::open(model, linked, options);
-            if let (Some(opened), None) = (&mut model.imported_trace, &model.notices.problem) {
+            if let (Some(opened), None) =
+                (model.run_states.get_mut::<ImportedTrace>(), &model.notices.problem)
+            {
                 opened.is_from_link = true;
                 opened.is_in_address = !is_pasted;
             }
@@ -31,7 +36,7 @@ pub fn link(model: &mut Model, link: &str, is_pasted: bool) -> Vec<Cmd> {
 
 /// Whether this is the address of a trace that only its tab has.
 pub fn is_bare_address(link: &str) -> bool {
-    link.trim().rsplit('#').next() == Some(TRACE_ADDRESS)
+    link.trim().rsplit('#').next() == Some(INFO.id)
 }
 
 /// The trace as its tab keeps it.
@@ -48,8 +53,27 @@ pub fn reopen(model: &mut Model, file: ImportedFile) -> Option<Vec<Cmd>> {
     Some(update::open(model, linked, options))
 }
 
-pub fn source(model: &mut Model, source: Source) -> Vec<Cmd> {
-    update::open(model, TraceLink { source, ..TraceLink::default() }, Options::default())
+/// Opens files as one trace, and says so if one has invalid bytes.
+pub fn files(model: &mut Model, files: &[File]) -> Vec<Cmd> {
+    let source = if let [(name, file)] = files
+        && let InputKind::Trace(source) = classify_decoded(name, file)
+    {
+        Ok(source)
+    } else {
+        Source::of_decoded_files(files)
+    };
+    let cmds = match source {
+        Ok(source) => {
+            update::open(model, TraceLink { source, ..TraceLink::default() }, Options::default())
+        }
+        Err(error) => fail(model, sentence(&error.message()), None, ""),
+    };
+
+    let warning = files.iter().find_map(|(name, file)| Some(file.invalid?.warning(name)));
+    if let (Some(warning), None) = (warning, &model.notices.problem) {
+        model.notices.banner = Some(sentence(&warning));
+    }
+    cmds
 }
 
 /// The payload of a link to the whole trace, or why no link can hold it.

@@ -5,15 +5,15 @@ use splitbrain_draw::memo::memo;
 use splitbrain_import::interface::Interface;
 use splitbrain_import::trace::read::search::{QUERY_CHARS_MAX, fields};
 use splitbrain_import::trace::read::{EACH, FROM_TEXT, Setting, Trace};
+use splitbrain_page::state::msg::Msg;
+use splitbrain_page::state::settings::Layout;
+use splitbrain_page::ui::context::{RenderContext, UiContext};
 use yew::prelude::*;
 
-use crate::state::imported_trace::{ImportedTrace, ImportedTraceMsg};
-use crate::state::msg::Msg;
-use crate::state::settings::Layout;
-use crate::tools::imported_trace::assumptions::{assumptions, lanes};
-use crate::tools::imported_trace::controls::{beside, hosts, rule, time, window};
-use crate::tools::imported_trace::strings as words;
-use crate::ui::context::{RenderContext, UiContext};
+use crate::imported_trace::assumptions::{assumptions, lanes};
+use crate::imported_trace::controls::{beside, hosts, rule, time, window};
+use crate::imported_trace::state::{ImportedTrace, ImportedTraceMsg};
+use crate::imported_trace::strings as words;
 
 struct PanelProps {
     ui: UiContext,
@@ -38,7 +38,7 @@ impl PartialEq for PanelProps {
 }
 
 pub fn panel(context: &RenderContext) -> Html {
-    let Some(opened) = context.model.imported_trace.clone() else { return Html::default() };
+    let Some(opened) = ImportedTrace::of(context.model).cloned() else { return Html::default() };
     let first = context.model.settings.layout != Layout::Narrow;
     memo(draw, PanelProps { ui: context.ui.clone(), opened, first })
 }
@@ -119,7 +119,7 @@ fn parts(ui: &UiContext, trace: &Trace) -> Html {
         return Html::default();
     }
     let label = if trace.origin.has_spans() { words::SPANS_OF } else { words::EXECUTION };
-    let pick = ui.on_value(|part| Some(Msg::ImportedTrace(ImportedTraceMsg::PartPicked { part })));
+    let pick = ui.on_value(|part| Some(Msg::from(ImportedTraceMsg::PartPicked { part })));
     let options = trace.parts.iter().enumerate().map(|(index, part)| {
         let description = if part == EACH { ui.t(words::ALL).to_string() } else { part.clone() };
         html! {
@@ -141,14 +141,14 @@ fn search(ui: &UiContext, opened: &ImportedTrace) -> Html {
         let platform = ui.platform.clone();
         Callback::from(move |event: InputEvent| {
             let query = platform.value(&event);
-            send.emit(Msg::ImportedTrace(ImportedTraceMsg::Searched { query }));
+            send.emit(Msg::from(ImportedTraceMsg::Searched { query }));
         })
     };
     let entered = {
         let send = ui.send.clone();
         Callback::from(move |event: SubmitEvent| {
             event.prevent_default();
-            send.emit(Msg::ImportedTrace(ImportedTraceMsg::Stepped { forward: true }));
+            send.emit(Msg::from(ImportedTraceMsg::Stepped { forward: true }));
         })
     };
 
@@ -164,7 +164,7 @@ fn search(ui: &UiContext, opened: &ImportedTrace) -> Html {
             </button>
         }
     };
-    let switch = ui.on_value(|_| Some(Msg::ImportedTrace(ImportedTraceMsg::OnlySwitched)));
+    let switch = ui.on_value(|_| Some(Msg::from(ImportedTraceMsg::OnlySwitched)));
 
     html! {
         <form class="search" role="search" onsubmit={entered}>

@@ -4,9 +4,9 @@
 use std::rc::Rc;
 
 use splitbrain_import::trace::read::{Options, Reading, Rule, Source, TraceError};
+use splitbrain_page::features::notices::problems::sentence;
 
-use crate::features::notices::problems::sentence;
-use crate::state::imported_trace::ImportedTrace;
+use crate::imported_trace::state::ImportedTrace;
 
 /// The most bytes parsed for the preview of an expression that is being typed.
 const PREVIEW_BYTES_MAX: usize = 256 << 10;

@@ -3,10 +3,12 @@
 use std::rc::Rc;
 
 use splitbrain_import::trace::read::{Options, Report, Rule, Setting, Source, Trace, TraceLink};
+use splitbrain_page::state::model::Model;
+use splitbrain_page::state::msg::{Msg, Opaque};
+use splitbrain_page::state::tools::Highlighted;
 use splitbrain_presentation::player::LocalizedText;
 
-/// The result of a run that was played without being shown: its trace hash, and its events as text.
-pub type Replay = (String, String);
+use crate::imported_trace::INFO;
 
 /// An open trace. While there is one, the page shows no run of a scenario.
 #[derive(Clone)]
@@ -91,7 +93,23 @@ pub enum ImportedTraceMsg {
     RuleEntered,
 }
 
+impl From<ImportedTraceMsg> for Msg {
+    fn from(msg: ImportedTraceMsg) -> Msg {
+        Msg::Tool { id: INFO.id, msg: Opaque::new(msg) }
+    }
+}
+
 impl ImportedTrace {
+    pub fn of(model: &Model) -> Option<&ImportedTrace> {
+        model.run_states.get()
+    }
+
+    /// Stores it with the open run, which must be its own.
+    pub fn store(self, model: &mut Model) {
+        model.run_states.insert(Highlighted(self.search.found.clone()));
+        model.run_states.insert(self);
+    }
+
     pub fn linked(&self) -> TraceLink {
         TraceLink {
             source: (*self.source).clone(),

@@ -25,7 +25,6 @@ pub const SPANS_OF: StaticText = StaticText::new("Trace", "所属轨迹");
 pub const LANES: StaticText = controls::LANES.label;
 pub const ALL: StaticText = StaticText::new("all traces", "全部轨迹");
 pub const HOW: StaticText = StaticText::new("Search syntax", "搜索语法");
-pub const SAVE: StaticText = StaticText::new("Save trace", "保存轨迹");
 pub const HOW_WORDS: StaticText =
     StaticText::new("all of these words, ignoring case", "含全部这些词，不分大小写");
 pub const HOW_QUOTES: StaticText = StaticText::new("this exact phrase", "完整短语");

@@ -8,32 +8,25 @@ use splitbrain_import::trace::read::{
     EVENTS_SHOWN_MAX, Options, Setting, Source, Trace, TraceLink, View,
 };
 use splitbrain_import::trace::view::{ImportedTracePlayer, first_moment};
+use splitbrain_page::features::notices::problems::sentence;
+use splitbrain_page::features::open::{fail, reset_session, show_runs};
+use splitbrain_page::features::selection;
+use splitbrain_page::state::model::{Model, Run, RunSource};
+use splitbrain_page::state::msg::Cmd;
+use splitbrain_page::state::panels::TimelineView;
+use splitbrain_page::state::selection::Selection;
+use splitbrain_page::tool::toolbox::Replay;
 use splitbrain_presentation::player::{Moment, Player};
 use splitbrain_sim::time::Time;
 
-use crate::features::notices::problems::sentence;
-use crate::features::open::{fail, reset_session, show_runs};
-use crate::features::selection;
-use crate::state::imported_trace::{ImportedTrace, ImportedTraceMsg, Replay, Search};
-use crate::state::model::{Model, Run, RunSource};
-use crate::state::msg::Cmd;
-use crate::state::panels::TimelineView;
-use crate::state::selection::Selection;
-use crate::tools::imported_history::open::File;
-use crate::tools::imported_trace::reading::{Read, preview, read};
+use crate::imported_trace::INFO;
+use crate::imported_trace::reading::{Read, preview, read};
+use crate::imported_trace::state::{ImportedTrace, ImportedTraceMsg, Search};
 
 /// Opens the trace of a link or a file. If it can't be read, the present run stays.
 pub fn open(model: &mut Model, linked: TraceLink, options: Options) -> Vec<Cmd> {
     match read(linked.source.clone(), options) {
         Ok(reading) => begin(model, linked, reading),
-        Err(error) => fail(model, sentence(&error.message()), None, ""),
-    }
-}
-
-/// Opens several files as one trace.
-pub fn open_files(model: &mut Model, files: &[File]) -> Vec<Cmd> {
-    match Source::of_decoded_files(files) {
-        Ok(source) => open(model, TraceLink { source, ..TraceLink::default() }, Options::default()),
         Err(error) => fail(model, sentence(&error.message()), None, ""),
     }
 }
@@ -61,7 +54,7 @@ fn begin(model: &mut Model, linked: TraceLink, read: Read) -> Vec<Cmd> {
     let difference = opened.shown.first_difference;
 
     show_runs(model, vec![run(&opened)], Time::ZERO);
-    model.imported_trace = Some(opened);
+    opened.store(model);
     model.panels.timeline_view = TimelineView::Diagram;
 
     let has_start = model.options.start.is_some();
@@ -84,7 +77,7 @@ pub fn update(model: &mut Model, msg: ImportedTraceMsg) -> Vec<Cmd> {
 }
 
 fn apply(model: &mut Model, msg: ImportedTraceMsg) -> Vec<Cmd> {
-    let Some(mut opened) = model.imported_trace.take() else { return Vec::new() };
+    let Some(mut opened) = model.run_states.take::<ImportedTrace>() else { return Vec::new() };
     let before = opened.shown.clone();
 
     match msg {
@@ -121,7 +114,7 @@ fn apply(model: &mut Model, msg: ImportedTraceMsg) -> Vec<Cmd> {
     if !Rc::ptr_eq(&before, &opened.shown) {
         show(model, &opened, &before);
     }
-    model.imported_trace = Some(opened);
+    opened.store(model);
     Vec::new()
 }
 
@@ -161,14 +154,14 @@ fn reopen_with(
                 linked.lanes.clear();
             }
             let cmds = begin(model, linked, read);
-            if let Some(reopened) = &mut model.imported_trace {
+            if let Some(reopened) = model.run_states.get_mut::<ImportedTrace>() {
                 reopened.is_from_link = opened.is_from_link;
                 reopened.is_in_address = opened.is_in_address;
             }
             cmds
         }
         Err(error) => {
-            model.imported_trace = Some(opened);
+            opened.store(model);
             fail(model, sentence(&error.message()), None, "")
         }
     }
@@ -239,7 +232,7 @@ fn step(model: &mut Model, mut opened: ImportedTrace, forward: bool) -> Vec<Cmd>
         show(model, &opened, &before);
         event = place(&opened, number);
     }
-    model.imported_trace = Some(opened);
+    opened.store(model);
     match event {
         Some(event) => {
             selection::update::select_event(model, event as u32);
@@ -313,7 +306,13 @@ fn run(opened: &ImportedTrace) -> Run {
     }
     let last = trace.events.last().map_or(0, |event| event.at);
     let until = Time(last.max(1_000));
-    Run::imported(RunSource::Trace, Box::new(player), trace.origin.name(), &source.name, until)
+    Run::imported(
+        RunSource::Tool(&INFO),
+        Box::new(player),
+        trace.origin.name(),
+        &source.name,
+        until,
+    )
 }
 
 /// Parses a whole trace without showing it, and returns its hash and its timeline as text.

@@ -8,17 +8,17 @@ use splitbrain_draw::memo::memo;
 use splitbrain_draw::ring::moved_arcs::{Fact, MovedArcs, moved_arcs};
 use splitbrain_draw::ring_labels::{grouped, percent, ppm};
 use splitbrain_draw::svg::owner_class;
+use splitbrain_page::features::ring::strings as ring_words;
+use splitbrain_page::ui::context::UiContext;
 use splitbrain_servers::change::{Division, Owners, round_robin_note};
 use splitbrain_servers::form::Reading;
 use splitbrain_sim::protocol::NodeId;
 use yew::prelude::*;
 
-use crate::features::ring::strings as ring_words;
-use crate::tools::servers::answer::{Answer, Found};
-use crate::tools::servers::form_view::{has_menu, on_input};
-use crate::tools::servers::state::{Field, Servers, ServersMsg, Stage};
-use crate::tools::servers::strings as words;
-use crate::ui::context::UiContext;
+use crate::servers::answer::{Answer, Found};
+use crate::servers::form_view::{has_menu, on_input};
+use crate::servers::state::{Field, Servers, ServersMsg, Stage};
+use crate::servers::strings as words;
 
 /// The most pairs of servers that are listed.
 const FLOWS_MAX: usize = 100;

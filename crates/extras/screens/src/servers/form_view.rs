@@ -2,14 +2,14 @@
 
 use splitbrain_base::lang::{LocalizedText, StaticText};
 use splitbrain_draw::ring_labels;
+use splitbrain_page::ui::context::UiContext;
+use splitbrain_page::ui::strings::sentences;
 use splitbrain_servers::form::Reading;
 use splitbrain_servers::method::Method;
 use yew::prelude::*;
 
-use crate::tools::servers::state::{Field, Servers, ServersMsg};
-use crate::tools::servers::strings as words;
-use crate::ui::context::UiContext;
-use crate::ui::strings::sentences;
+use crate::servers::state::{Field, Servers, ServersMsg};
+use crate::servers::strings as words;
 
 /// Of longer keys only the number is shown, because browsers lay out a long field slowly.
 const KEYS_SHOWN_BYTES_MAX: usize = 32 << 10;

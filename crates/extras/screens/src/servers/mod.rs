@@ -7,5 +7,15 @@ pub(crate) mod open;
 pub(crate) mod page;
 pub(crate) mod state;
 mod strings;
+pub mod tool;
 pub(crate) mod update;
 pub(crate) mod visit;
+
+use splitbrain_base::lang::StaticText;
+use splitbrain_page::state::model::Place;
+use splitbrain_page::state::tools::ToolInfo;
+use splitbrain_servers::link::ADDRESS;
+
+pub static INFO: ToolInfo =
+    ToolInfo::new(ADDRESS, StaticText::new("Hash keys to your servers", "把键哈希到你的服务器"));
+pub const PLACE: Place = Place::Tool(&INFO);

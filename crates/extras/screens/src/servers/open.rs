@@ -1,10 +1,14 @@
 //! Opens the view with a link or with files.
 //!
-//! [`takes`] and [`takes_all`] run before the chunk `servers` has loaded, so they read no servers.
+//! [`takes_all`] runs before the chunk `servers` has loaded, so it reads no servers.
 
 use splitbrain_base::lang::LocalizedText;
 use splitbrain_base::localized;
 use splitbrain_catalog as catalog;
+use splitbrain_page::features::notices::problems::sentence;
+use splitbrain_page::features::open::fail;
+use splitbrain_page::state::model::Model;
+use splitbrain_page::state::msg::Cmd;
 use splitbrain_renderer::destination::Destination;
 use splitbrain_renderer::input::{InputKind, is_surely_trace};
 use splitbrain_scenario::address::payload_of;
@@ -14,13 +18,10 @@ use splitbrain_servers::detect::is_servers;
 use splitbrain_servers::form::{Form, check_length, is_example};
 use splitbrain_servers::link::{ADDRESS, decode};
 
-use crate::features::notices::problems::sentence;
-use crate::features::open::fail;
-use crate::state::model::{Model, Place};
-use crate::state::msg::Cmd;
-use crate::tools::imported_history::open::File;
-use crate::tools::servers::state::{Field, Servers, Visit, shown};
-use crate::tools::servers::update::{edit, read, schedule};
+use crate::files::File;
+use crate::servers::state::{Field, Servers, Visit, shown};
+use crate::servers::update::{edit, read, schedule};
+use crate::servers::{INFO, PLACE};
 
 const LINES_LOOKED_AT: usize = 100;
 /// More bare names than this are taken for keys.
@@ -28,10 +29,10 @@ const BARE_HOSTS_MAX: usize = 32;
 
 /// Whether a file has servers. While the view is shown, it takes all text that is not clearly
 /// something else.
-pub fn takes(model: &Model, kind: &InputKind, name: &str) -> bool {
+fn takes(model: &Model, kind: &InputKind, name: &str) -> bool {
     let is_other = match kind {
         InputKind::Servers(_) => return true,
-        _ if model.place != Place::Servers => return false,
+        _ if model.place != PLACE => return false,
         InputKind::Link(text) => is_link(text),
         InputKind::Trace(source) => is_surely_trace(name, &source.text),
         InputKind::Invalid(_) => false,
@@ -44,7 +45,7 @@ pub fn takes(model: &Model, kind: &InputKind, name: &str) -> bool {
 /// Whether the view takes each file, or some of them have servers and the others keys.
 pub fn takes_all(model: &Model, files: &[File], kinds: &[InputKind]) -> bool {
     let mut all = files.iter().zip(kinds);
-    if model.place == Place::Servers {
+    if model.place == PLACE {
         return all.all(|((name, _), kind)| takes(model, kind, name));
     }
     let is_list = |kind: &InputKind| matches!(kind, InputKind::Servers(_));
@@ -170,8 +171,7 @@ fn lists_and_keys(
 
 /// Opens "Your servers" with the fields that `fill` sets. With `push`, Back leaves it again.
 fn show(model: &mut Model, push: bool, fill: impl FnOnce(&mut Servers)) -> Vec<Cmd> {
-    let known = model.servers.take().and_then(|state| state.downcast().ok());
-    let mut servers: Box<Servers> = known.unwrap_or_default();
+    let mut servers: Servers = model.tool_states.take().unwrap_or_default();
     (servers.answer, servers.awaits_file) = (None, None);
     fill(&mut servers);
     read(&mut servers);
@@ -181,10 +181,8 @@ fn show(model: &mut Model, push: bool, fill: impl FnOnce(&mut Servers)) -> Vec<C
     let payload = servers.address().to_string();
     let mut cmds = vec![Cmd::ApplyTheme, Cmd::ShowPayload { payload, push }, Cmd::ShowLink];
     cmds.extend(schedule(&mut servers));
-    model.servers = Some(servers);
-    model.place = Place::Servers;
-    model.playback.pause();
-    (model.notices.problem, model.notices.banner) = (None, None);
-    (model.dialog, model.selection.menu, model.copied) = (None, None, None);
+    model.tool_states.insert(servers);
+    model.show_screen(&INFO);
+    model.copied = None;
     cmds
 }

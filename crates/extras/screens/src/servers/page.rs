@@ -1,30 +1,35 @@
 //! The layout of the view: the form beside the answer, or above it on a phone.
 
+use splitbrain_page::features::notices::banner::banner;
+use splitbrain_page::features::panels::header;
+use splitbrain_page::features::ring::strings::YOUR_SERVERS;
+use splitbrain_page::features::sharing::embeds::{Copyable, copyable};
+use splitbrain_page::features::story::course;
+use splitbrain_page::state::model::Model;
+use splitbrain_page::state::sharing::Copied;
+use splitbrain_page::ui::context::UiContext;
+use splitbrain_page::ui::strings::sentences;
 use splitbrain_servers::link::ADDRESS;
 use yew::prelude::*;
 
-use crate::features::notices::banner::banner;
-use crate::features::panels::header;
-use crate::features::ring::strings::YOUR_SERVERS;
-use crate::features::sharing::embeds::{Copyable, copyable};
-use crate::features::story::course;
-use crate::state::model::Model;
-use crate::state::sharing::Copied;
-use crate::tools::servers::answer_view::answer;
-use crate::tools::servers::form_view::form;
-use crate::tools::servers::state::{Servers, shown};
-use crate::tools::servers::strings as words;
-use crate::ui::context::UiContext;
-use crate::ui::strings::sentences;
+use crate::servers::answer_view::answer;
+use crate::servers::form_view::form;
+use crate::servers::state::{Servers, shown};
+use crate::servers::strings as words;
 
-pub fn page(ui: &UiContext, model: &Model, styles: &'static str) -> Html {
+const STYLES: &str = concat!(
+    include_str!("../../../../../www/styles/ring.css"),
+    include_str!("../../../../../www/styles/servers.css"),
+);
+
+pub fn page(ui: &UiContext, model: &Model) -> Html {
     let Some(servers) = shown(model) else { return Html::default() };
     let title = html! { <div class="crumb"><b>{ ui.t(YOUR_SERVERS) }</b></div> };
     let parts = header::Parts { title, ..Default::default() };
     let manual = ui.platform.docs().map(|docs| sentences::chapter(&docs, "your-servers", ui.lang));
     html! {
         <>
-            <style>{ AttrValue::Static(styles) }</style>
+            <style>{ AttrValue::Static(STYLES) }</style>
             { header::top(ui, model.settings.layout, parts) }
             { course::way_back(ui, model, ADDRESS) }
             { banner(ui, model) }

@@ -1,16 +1,17 @@
-//! The state and messages of the view. The model holds them with their types erased.
+//! The state and messages of the view.
 
 use std::rc::Rc;
 
 use splitbrain_base::lang::LocalizedText;
+use splitbrain_page::state::model::Model;
+use splitbrain_page::state::msg::{Msg, Opaque};
 use splitbrain_servers::form::{Form, Reading};
 use splitbrain_servers::keys::Keys;
 use splitbrain_servers::link::ADDRESS;
 use splitbrain_servers::tally::Tally;
 
-use crate::state::model::{Model, Place};
-use crate::state::msg::{Msg, Opaque};
-use crate::tools::servers::answer::{Answer, Found};
+use crate::servers::answer::{Answer, Found};
+use crate::servers::{INFO, PLACE};
 
 #[derive(Default)]
 pub struct Servers {
@@ -119,19 +120,14 @@ impl Servers {
 
 impl From<ServersMsg> for Msg {
     fn from(msg: ServersMsg) -> Msg {
-        Msg::Servers(Opaque::new(msg))
+        Msg::Tool { id: INFO.id, msg: Opaque::new(msg) }
     }
 }
 
 /// The state, while the page shows the view.
 pub fn shown(model: &Model) -> Option<&Servers> {
-    if model.place != Place::Servers {
+    if model.place != PLACE {
         return None;
     }
-    model.servers.as_ref()?.downcast_ref()
-}
-
-/// The payload of the link, while the page shows the view.
-pub fn link(model: &Model) -> Option<String> {
-    shown(model).map(|servers| servers.link.clone())
+    model.tool_states.get()
 }

@@ -4,22 +4,22 @@ use std::mem::{replace, take};
 use std::rc::Rc;
 
 use ::csv::{QuoteStyle, WriterBuilder};
+use splitbrain_page::state::model::Model;
+use splitbrain_page::state::msg::Cmd;
 use splitbrain_servers::keys::{self, Keys};
 use splitbrain_servers::link::ADDRESS;
 use splitbrain_servers::method::Method;
 use splitbrain_servers::tally::Tally;
 
-use crate::state::model::{Model, Place};
-use crate::state::msg::{Cmd, Opaque};
-use crate::tools::servers::answer::{Answer, Found};
-use crate::tools::servers::state::{Field, Servers, ServersMsg, Stage};
+use crate::servers::PLACE;
+use crate::servers::answer::{Answer, Found};
+use crate::servers::state::{Field, Servers, ServersMsg, Stage};
 
 /// The pause after which the address follows the form. Safari allows 100 changes in 30 seconds.
 const REST_MS: i32 = 500;
 
-pub fn update(model: &mut Model, msg: &Opaque) -> Vec<Cmd> {
-    let servers = model.servers.as_mut().and_then(|state| state.downcast_mut::<Servers>());
-    let (Some(servers), Some(msg)) = (servers, msg.get::<ServersMsg>()) else { return Vec::new() };
+pub fn update(model: &mut Model, msg: &ServersMsg) -> Vec<Cmd> {
+    let Some(servers) = model.tool_states.get_mut::<Servers>() else { return Vec::new() };
 
     let mut cmds = Vec::new();
     match msg {
@@ -36,7 +36,7 @@ pub fn update(model: &mut Model, msg: &Opaque) -> Vec<Cmd> {
             }
         }
         ServersMsg::Rested { edits } => {
-            let is_shown = model.place == Place::Servers && !model.notices.awaits_download();
+            let is_shown = model.place == PLACE && !model.notices.awaits_download();
             cmds.extend((is_shown && *edits == servers.edits).then_some(Cmd::ShowLink));
         }
         ServersMsg::Swapped => {
@@ -50,7 +50,7 @@ pub fn update(model: &mut Model, msg: &Opaque) -> Vec<Cmd> {
         }
         ServersMsg::Continued => {
             servers.is_scheduled = false;
-            if model.place != Place::Servers {
+            if model.place != PLACE {
                 return cmds;
             }
             if matches!(servers.stage, Stage::Edited) {

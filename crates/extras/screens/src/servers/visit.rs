@@ -3,13 +3,13 @@
 
 use std::mem::{replace, take};
 
+use splitbrain_page::state::model::Model;
+use splitbrain_page::state::msg::Msg;
+use splitbrain_page::ui::platform::{Platform, Storage};
 use splitbrain_servers::link::ADDRESS;
 
-use crate::state::model::{Model, Place};
-use crate::state::msg::Msg;
-use crate::tools::servers::state::{Field, Servers, ServersMsg, Visit, shown};
-use crate::tools::servers::strings as words;
-use crate::ui::platform::{Platform, Storage};
+use crate::servers::state::{Field, Servers, ServersMsg, Visit};
+use crate::servers::{PLACE, strings as words};
 
 /// The start of an entry's state. That state begins the keys of its fields.
 const PREFIX: &str = "servers.";
@@ -27,10 +27,10 @@ const FIELDS: [(Field, &str); 6] = [
 /// Saves the fields that have changed, or returns the message that restores those of the entry.
 pub fn follow(model: &mut Model, platform: &dyn Platform) -> Option<Msg> {
     // The history of a frame belongs to the embedding page.
-    if model.place != Place::Servers || model.options.embed {
+    if model.place != PLACE || model.options.embed {
         return None;
     }
-    let servers: &mut Servers = model.servers.as_mut()?.downcast_mut()?;
+    let servers: &mut Servers = model.tool_states.get_mut()?;
     let storage = platform.session_storage();
     let Visit::Entry(entry) = &servers.visit else { return Some(begin(servers, platform)) };
     let unsaved = take(&mut servers.unsaved);
@@ -43,11 +43,6 @@ pub fn follow(model: &mut Model, platform: &dyn Platform) -> Option<Msg> {
         }
     }
     None
-}
-
-/// Whether the storage has refused something that the user has entered into the open form.
-pub fn is_unsaved(model: &Model) -> bool {
-    shown(model).is_some_and(|servers| servers.has_warned)
 }
 
 fn begin(servers: &mut Servers, platform: &dyn Platform) -> Msg {

@@ -1,21 +1,22 @@
 //! An imported trace on the page: it is looked at, searched and linked, and nothing else.
 
 use splitbrain_import::trace::read::{Rule, Setting};
+use splitbrain_page::shell::chunks::current_link;
+use splitbrain_page::shell::headless::Page;
+use splitbrain_page::state::edits::EditMsg;
+use splitbrain_page::state::faults::FaultMsg;
+use splitbrain_page::state::model::{Dialog, Model, RunSource};
+use splitbrain_page::state::msg::{Cmd, Msg};
+use splitbrain_page::state::notices::NoticeMsg;
+use splitbrain_page::state::options::Options;
+use splitbrain_page::state::panels::Tab;
+use splitbrain_page::state::ring::RingMsg;
+use splitbrain_page::state::selection::Selection;
 use splitbrain_sim::time::Time;
 
-use super::headless::Page;
-use crate::shell::chunks::current_link;
-use crate::shell::tests::{fresh, opened, press, run, seek, update};
-use crate::state::edits::EditMsg;
-use crate::state::faults::FaultMsg;
-use crate::state::imported_trace::{ImportedTrace, ImportedTraceMsg};
-use crate::state::model::{Dialog, Model, RunSource};
-use crate::state::msg::{Cmd, Msg};
-use crate::state::notices::NoticeMsg;
-use crate::state::options::Options;
-use crate::state::panels::Tab;
-use crate::state::ring::RingMsg;
-use crate::state::selection::Selection;
+use super::{fresh, open, opened, press, run, seek, update, visit};
+use crate::imported_trace::INFO;
+use crate::imported_trace::state::{ImportedTrace, ImportedTraceMsg};
 
 const LOG: &str = "ask\nc {\"c\":1}\nhear\ns {\"c\":1,\"s\":1}\nwork\ns {\"c\":1,\"s\":2}\nhear \
                    too\nc {\"c\":2,\"s\":2}\n";
@@ -26,7 +27,7 @@ fn dropped(model: &mut Model, text: &str) -> Vec<Cmd> {
 }
 
 fn send(model: &mut Model, msg: ImportedTraceMsg) -> Vec<Cmd> {
-    update(model, Msg::ImportedTrace(msg))
+    update(model, Msg::from(msg))
 }
 
 fn searched(query: &str) -> ImportedTraceMsg {
@@ -46,7 +47,7 @@ fn a_constant_variable_has_no_lane_until_it_is_asked_for() {
 
 /// The page after a text is dropped on it.
 fn page_with(text: &str) -> Page {
-    let page = Page::open("paxos.peace");
+    let page = open("paxos.peace");
     page.send(Msg::FileRead { name: String::new(), bytes: text.into() });
     page
 }
@@ -117,10 +118,10 @@ fn a_log_takes_the_place_of_the_run_and_its_link_brings_it_back() {
     update(&mut other, Msg::LinkArrived { payload: payload.clone() });
     assert_eq!(current_link(&other), Ok(payload));
     assert_eq!(other.trace_hash(), model.trace_hash());
-    assert_eq!(model.run_source(), RunSource::Trace);
+    assert_eq!(model.run_source(), RunSource::Tool(&INFO));
     update(&mut model, Msg::LinkArrived { payload: "paxos.peace".to_string() });
     assert_eq!(model.run_source(), RunSource::Scenario);
-    assert!(model.imported_trace.is_none() && model.editable());
+    assert!(ImportedTrace::of(&model).is_none() && model.editable());
 }
 
 #[test]
@@ -160,7 +161,7 @@ fn a_damaged_one_leaves_what_is_open() {
 }
 
 fn opened_trace(model: &Model) -> &ImportedTrace {
-    model.imported_trace.as_ref().expect("a trace")
+    ImportedTrace::of(model).expect("a trace")
 }
 
 #[test]
@@ -255,7 +256,7 @@ fn what_is_found_is_stepped_through_and_the_rest_hidden() {
     update(&mut model, Msg::LinkPasted { text: link });
     assert_eq!(run(&model).events, 2);
     send(&mut model, searched("/(/"));
-    assert!(model.imported_trace.as_ref().is_some_and(|foreign| foreign.search.problem.is_some()));
+    assert!(ImportedTrace::of(&model).is_some_and(|foreign| foreign.search.problem.is_some()));
     assert_eq!(run(&model).events, 4);
 }
 
@@ -268,7 +269,7 @@ fn hand(page: &Page, name: &str, text: &str) {
 
 #[test]
 fn a_pasted_log_the_states_of_a_model_checker_and_a_link_replace_each_other() {
-    let page = Page::visit("?ui=full#paxos.peace");
+    let page = visit("?ui=full#paxos.peace");
     hand(&page, "", &THREADS.replace('\n', "\r\n"));
     assert_eq!(page.run().events, 5);
     let states = include_str!("../../../../../tests/golden/foreign/lease.itf.json");
@@ -289,7 +290,7 @@ fn a_pasted_log_the_states_of_a_model_checker_and_a_link_replace_each_other() {
 
 #[test]
 fn the_page_says_where_a_log_or_its_link_is_damaged() {
-    let page = Page::open("paxos.peace");
+    let page = open("paxos.peace");
     hand(&page, "spans.json", r#"{"resourceSpans": [{"scopeSpans": ["#);
     page.document().assert_says(".problem", "Line 1: the JSON is malformed or truncated");
     page.press("Escape");
@@ -310,7 +311,7 @@ mod thorough {
             let noise = count.wrapping_mul(0x9e37_79b9_7f4a_7c15);
             format!("{noise:x}\na {{\"a\":{count}}}\n")
         };
-        let page = Page::open("paxos.peace");
+        let page = open("paxos.peace");
         hand(&page, "noise.log", &(1..=9_000).map(event).collect::<String>());
         assert!(page.run().events == 9_000 && current_link(&page.model()).is_err());
         page.send(Msg::DialogOpened { dialog: Dialog::Share });

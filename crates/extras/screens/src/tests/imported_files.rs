@@ -1,15 +1,17 @@
 //! An imported file enters no picture and no address, and stays in its tab.
 
 use splitbrain_draw::figure::FigureKind;
+use splitbrain_page::shell::headless::Page;
+use splitbrain_page::state::model::Dialog;
+use splitbrain_page::state::msg::Msg;
+use splitbrain_page::state::sharing::{ExportMsg, ReadmeTheme};
+use splitbrain_page::ui::platform::Platform;
 use splitbrain_scenario::image_metadata;
 
-use super::headless::Page;
-use crate::state::imported_history::HistoryMsg;
-use crate::state::imported_trace::ImportedTraceMsg;
-use crate::state::model::{Dialog, Place};
-use crate::state::msg::Msg;
-use crate::state::sharing::{ExportMsg, ReadmeTheme};
-use crate::ui::platform::Platform;
+use super::open;
+use crate::imported_history;
+use crate::imported_history::msg::HistoryMsg;
+use crate::imported_trace::state::{ImportedTrace, ImportedTraceMsg};
 
 /// It has a token and a password, neither of which is drawn.
 const SPANS: &str = include_str!("../../../../../tests/inputs/spans.json");
@@ -21,20 +23,20 @@ fn hand(page: &Page, name: &str, text: &str) {
 }
 
 fn page_with(name: &str, text: &str) -> Page {
-    let page = Page::open("paxos.peace");
+    let page = open("paxos.peace");
     hand(&page, name, text);
     page
 }
 
 fn trace_text(page: &Page) -> String {
-    page.model().imported_trace.as_ref().expect("a trace").source.text.to_string()
+    ImportedTrace::of(&page.model()).expect("a trace").source.text.to_string()
 }
 
 /// The name of the history's file, and its options.
 fn history_settings(page: &Page) -> String {
     let model = page.model();
-    assert_eq!((model.place, &model.notices.problem), (Place::History, &None));
-    let history = model.imported_history.as_ref().expect("a history").borrow();
+    assert_eq!((model.place, &model.notices.problem), (imported_history::PLACE, &None));
+    let history = imported_history::opened::opened(&model).expect("a history").borrow();
     history.file().expect("a file").settings
 }
 
@@ -82,7 +84,7 @@ fn a_trace_stays_out_of_the_address_and_survives_a_reload_and_back() {
 #[test]
 fn only_a_trace_that_came_in_the_address_stays_there() {
     let link = page_with("threads.log", LOG).link();
-    let page = Page::open(&link);
+    let page = open(&link);
     page.send(ImportedTraceMsg::TimeSwitched);
     assert_eq!(page.fragment(), page.link());
 
@@ -114,7 +116,7 @@ fn a_history_survives_a_reload_and_back_with_its_options() {
 
 #[test]
 fn a_file_that_the_tab_cannot_store_says_so_and_still_survives_back() {
-    let page = Page::open("paxos.peace");
+    let page = open("paxos.peace");
     page.platform.session.is_full.set(true);
     hand(&page, "threads.log", LOG);
     page.document().assert_says(".banner", "open it again after a reload");

@@ -2,12 +2,12 @@
 
 use std::fs;
 
+use splitbrain_page::state::msg::Msg;
 use splitbrain_renderer::input::{InputKind, classify};
 use splitbrain_testkit::repo_path;
 
 use super::{opened, update};
-use crate::state::model::Place;
-use crate::state::msg::Msg;
+use crate::{imported_history, servers};
 
 #[derive(Clone, Copy, Debug, PartialEq)]
 enum Kind {
@@ -23,9 +23,9 @@ fn kind(page: &str, name: &str, bytes: &[u8]) -> Kind {
     let mut model = opened(page);
     update(&mut model, Msg::FileRead { name: name.into(), bytes: bytes.into() });
     match model.place {
-        Place::History => Kind::History,
-        Place::Servers => Kind::Servers,
-        _ if model.is_imported() || model.imported_trace.is_some() => Kind::Trace,
+        place if place == imported_history::PLACE => Kind::History,
+        place if place == servers::PLACE => Kind::Servers,
+        _ if model.is_imported() => Kind::Trace,
         _ if model.notices.problem.is_some() => Kind::Refused,
         _ => Kind::Run,
     }

@@ -1,18 +1,41 @@
 //! What the page says of a model check, and what it does not claim.
 
-use super::headless::Page;
-use crate::state::editor::EditorMsg;
-use crate::state::explorer::{Draft, ExplorerMsg};
-use crate::state::model::Dialog;
-use crate::state::msg::Msg;
-use crate::state::panels::{PanelMsg, Tab};
+use std::rc::Rc;
+
+use splitbrain_page::shell::headless::Page;
+use splitbrain_page::shell::store::effect;
+use splitbrain_page::state::editor::EditorMsg;
+use splitbrain_page::state::model::Dialog;
+use splitbrain_page::state::msg::Msg;
+use splitbrain_page::state::panels::{PanelMsg, Tab};
+
+use super::{open, visit};
+use crate::explorer::engine;
+use crate::explorer::service::{Command, LINKS};
+use crate::explorer::state::{Draft, ExplorerMsg};
+
+/// Does a worker's job, for each round of the model check that has begun.
+fn finish_check(page: &Page) {
+    let started = |cmd: &_| match effect::downcast(cmd)? {
+        Command::Start { request, .. } => Some(request.clone()),
+        _ => None,
+    };
+    while let Some(request) = page.platform.effects.take().iter().rev().find_map(started) {
+        let mut work = engine::begin((*request).clone(), LINKS.get().expect("the chunk"));
+        let mut report = work(&|| 0.0, 1.0);
+        while !report.outcome.is_over() {
+            report = work(&|| 0.0, 1.0);
+        }
+        page.send(ExplorerMsg::Reported { report: Rc::new(report) });
+    }
+}
 
 fn checked(link: &str) -> Page {
-    let page = Page::open(link);
+    let page = open(link);
     page.send(Msg::DialogOpened { dialog: Dialog::Explore });
     let draft = Box::new(Draft::default().round(0).expect("a first round"));
     page.send(ExplorerMsg::Started { draft });
-    page.finish_check();
+    finish_check(&page);
     page
 }
 
@@ -20,12 +43,12 @@ fn check_script(page: &Page, text: &str) {
     page.send(EditorMsg::Written { text: text.into() });
     page.rest();
     page.send(EditorMsg::SearchAsked);
-    page.finish_check();
+    finish_check(page);
 }
 
 #[test]
 fn a_check_in_which_no_timer_fired_says_so() {
-    let page = Page::open("own");
+    let page = open("own");
     let node = "node A { let n = 0\n every t(50) { n += 1 } }";
     check_script(&page, &format!("{node}\nalways \"small\": A.n < 99\nsearch lose=1"));
     let document = page.document();
@@ -36,7 +59,7 @@ fn a_check_in_which_no_timer_fired_says_so() {
 
 #[test]
 fn a_missed_goal_agrees_with_its_picture_and_advises_no_faults() {
-    let page = Page::open("own");
+    let page = open("own");
     check_script(
         &page,
         "node P { let value = 0\n on request(v) { value = v; send Copy(v) to B } }\n\
@@ -52,7 +75,7 @@ fn a_missed_goal_agrees_with_its_picture_and_advises_no_faults() {
 
 #[test]
 fn a_budget_is_told_in_words() {
-    let page = Page::open("own");
+    let page = open("own");
     let node = "node A { let n = 0\n every t(50) { n += 1 } }\nalways \"small\": A.n < 99";
     check_script(&page, &format!("{node}\nsearch timer=1, crash=1 of A, restart=0"));
     let document = page.document();
@@ -66,7 +89,7 @@ fn a_counterexample_has_its_requests_in_words() {
     document.assert_says("dialog .timed-steps", r"transfer \$30");
     document.assert_says("dialog .result", r"Found with at most 1 timeout, for 1 request \(C1: ");
     assert!(!document.text("dialog .timed-steps").contains("t1a2b30"));
-    let page = Page::visit("?ui=full#commit");
+    let page = visit("?ui=full#commit");
     page.seek(50);
     page.send(PanelMsg::EventsListed { all: true });
     let events = page.details(Tab::Events);
@@ -86,9 +109,9 @@ fn a_violation_has_one_verdict_and_one_button() {
 
 /// Checks a link without faults.
 fn checked_once(link: &str) -> Page {
-    let page = Page::open(link);
+    let page = open(link);
     page.send(ExplorerMsg::Started { draft: Box::default() });
-    page.finish_check();
+    finish_check(&page);
     page
 }
 
@@ -104,7 +127,7 @@ fn a_rule_that_is_off_gets_no_tick_but_the_search_that_shows_it() {
         document.assert_says("dialog .primary", "Search a scenario that needs this rule");
 
         page.send(ExplorerMsg::RuleSearched { position: 0 });
-        page.finish_check();
+        finish_check(&page);
         page.document().assert_says("dialog .verdict", &format!("{violated}.*Violated"));
         page.document().assert_says("dialog .result", "its own scenario");
     }
@@ -124,7 +147,7 @@ mod thorough {
 
     #[test]
     fn a_check_in_which_clocks_stood_still_says_so_and_has_no_tick() {
-        let page = Page::visit("?ui=full#own.late");
+        let page = visit("?ui=full#own.late");
         let run = page.run();
         let (scripts, text) = run.script().and_then(|it| it.source()).expect("a script");
         let given = (scripts.shown)(text);
@@ -146,7 +169,7 @@ mod thorough {
         ] {
             let page = checked_once(link);
             page.send(ExplorerMsg::RuleSearched { position: 0 });
-            page.finish_check();
+            finish_check(&page);
             page.document().assert_says("dialog .result .primary", "Open counterexample");
         }
     }

@@ -3,19 +3,22 @@
 use std::fs;
 
 use serde_json::{Value, json};
+use splitbrain_page::shell::headless::Page;
+use splitbrain_page::state::model::Place;
+use splitbrain_page::state::msg::{Cmd, Msg};
+use splitbrain_page::ui::platform::Platform;
 use splitbrain_servers::form::Form;
 use splitbrain_servers::link::decode;
 use splitbrain_testkit::repo_path;
 
-use super::headless::Page;
-use super::text_scenario::released;
-use super::{opened, update};
-use crate::state::model::Place;
-use crate::state::msg::{Cmd, Msg};
-use crate::tools::servers::state::{Field, ServersMsg, shown};
-use crate::ui::platform::Platform;
+use super::{open, opened, update};
+use crate::servers::state::{Field, ServersMsg, shown};
 
 const AFTER: Field = Field::Servers(1);
+
+fn released(name: &str) -> String {
+    fs::read_to_string(repo_path("tests/compat").join(name)).expect(name)
+}
 
 fn sample(name: &str) -> String {
     fs::read_to_string(repo_path("tests/readers").join(name)).expect(name)
@@ -49,7 +52,7 @@ fn texts(page: &Page) -> [String; 2] {
 
 #[test]
 fn servers_that_are_pasted_on_the_ring_get_the_answer_of_moved() {
-    let page = Page::open("ring");
+    let page = open("ring");
     assert_says(&page.html(), &["href=\"#servers\""]);
     let [before, after] = ["three", "four"].map(|it| sample(&format!("../compat/cli/{it}.txt")));
     page.send(paste(&before));
@@ -64,7 +67,7 @@ fn servers_that_are_pasted_on_the_ring_get_the_answer_of_moved() {
 
 #[test]
 fn a_bare_list_gets_both_answers_until_a_method_is_chosen() {
-    let page = Page::open("servers");
+    let page = open("servers");
     let clients = |count| {
         let hosts = Vec::from_iter((1..=count).map(|host| format!("\"10.0.0.{host}:11211\"")));
         format!("mc = memcache.Client([{}])", hosts.join(", "))
@@ -87,7 +90,7 @@ fn a_bare_list_gets_both_answers_until_a_method_is_chosen() {
 #[test]
 fn a_list_of_the_user_is_not_compared_with_the_example() {
     for at in [0, 1] {
-        let page = Page::open("servers");
+        let page = open("servers");
         page.send(edit(Field::Keys, "k"));
         let html = answer(&page, edit(Field::Servers(at), "a:1\n10.0.1.1:11211"));
         assert_says(&html, &["Paste the other list too", "Copy other list"]);
@@ -103,7 +106,7 @@ fn a_list_of_the_user_is_not_compared_with_the_example() {
     // The example can still be edited.
     let [before, after] = Form::example().texts;
     for edited in [&format!("{after}cache:1"), "10.0.1.1:11211\n10.0.1.2:112"] {
-        let page = Page::open("servers");
+        let page = open("servers");
         page.send(edit(AFTER, edited));
         assert_eq!(texts(&page)[0], before);
     }
@@ -118,9 +121,9 @@ fn dropped_configurations_and_their_links_move_the_same_keys() {
         ("upstream.conf", "upstream-down.conf", "keys-120.txt", "35 of your 120"),
     ] {
         let files = [before, keys, after].map(|name| (name.into(), sample(name).into())).into();
-        let page = Page::open("gallery");
+        let page = open("gallery");
         assert_says(&answer(&page, Msg::FilesRead { files }), &[moved]);
-        assert_says(&answer(&Page::open(&page.link()), paste(&sample(keys))), &[moved]);
+        assert_says(&answer(&open(&page.link()), paste(&sample(keys))), &[moved]);
     }
 }
 
@@ -134,7 +137,7 @@ fn a_link_has_only_servers_and_settings_and_back_restores_the_rest() {
         ("10.0.0.1:80 1 secret # secret".to_string(), "10.0.0.1:80\n"),
         ("host,weight,password\na,1234,secret".to_string(), "host,weight\na,1234\n"),
     ] {
-        let page = Page::open("servers");
+        let page = open("servers");
         page.send(edit(Field::Keys, "secret"));
         answer(&page, paste(&pasted));
         let payload = page.link();
@@ -147,7 +150,7 @@ fn a_link_has_only_servers_and_settings_and_back_restores_the_rest() {
 
 #[test]
 fn a_refusal_has_its_line_and_cause_and_keeps_the_text() {
-    let page = Page::open("servers");
+    let page = open("servers");
     page.send(edit(Field::Servers(0), "a:1"));
     let many: String = (0..1_001).map(|host| format!("h{host}\n")).collect();
     for (text, cause) in [
@@ -163,7 +166,7 @@ fn a_refusal_has_its_line_and_cause_and_keeps_the_text() {
 
 #[test]
 fn a_key_is_looked_up_again_after_an_edit() {
-    let page = Page::open("servers");
+    let page = open("servers");
     page.send(paste(&sample("pool-11211-named.yml")));
     page.send(edit(Field::Keys, "another"));
     assert_says(&answer(&page, edit(Field::Key, "user:0")), &["Stays on 127.0.8.3:11211"]);
@@ -187,7 +190,7 @@ fn a_key_stays_text_in_the_csv_file() {
 
 #[test]
 fn a_chosen_file_goes_to_its_field_and_a_log_still_opens() {
-    let page = Page::open("servers");
+    let page = open("servers");
     page.send(ServersMsg::FileAsked { field: Field::Keys });
     let clients = Msg::FileRead { name: "clients.txt".into(), bytes: "1.1.1.1\n2.2.2.2".into() };
     assert_says(&answer(&page, clients), &["of your 2 keys"]);
@@ -226,7 +229,7 @@ fn forms_of_version_0_5_come_back_after_a_reload_and_at_the_bare_address() {
     let json = released("4e9d69f7/servers-form.json").replace("\"splitbrain.", "\"");
     let stored: Value = serde_json::from_str(&json).expect("JSON");
     let open = |payload| {
-        let page = Page::open(payload);
+        let page = open(payload);
         let items = serde_json::from_value(stored["session_storage"].clone()).expect("texts");
         page.platform.session.items.replace(items);
         page
@@ -248,14 +251,14 @@ fn forms_of_version_0_5_come_back_after_a_reload_and_at_the_bare_address() {
 
 #[test]
 fn the_form_survives_a_reload_and_enters_no_address() {
-    let page = Page::open("servers");
+    let page = open("servers");
     page.send(edit(Field::Keys, "k1\nk2"));
     page.send(edit(AFTER, "10.0.0.2:80"));
     answer(&page, edit(Field::Servers(0), "10.0.0.1:80 # old"));
     page.rest();
     assert_eq!(page.fragment(), "servers");
     assert_eq!(decode(&page.link()).expect("a link").texts[0], "10.0.0.1:80\n");
-    assert_eq!(Page::open(&page.link()).fragment(), page.link());
+    assert_eq!(open(&page.link()).fragment(), page.link());
     page.send(edit(AFTER, "10.0.0.2:oops"));
     let page = page.reload();
     assert_eq!(texts(&page), ["10.0.0.1:80 # old", "10.0.0.2:oops"]);
@@ -274,7 +277,7 @@ mod thorough {
     fn the_pool_that_differs_is_shown_or_named() {
         let files =
             ["pools-before.yml", "pools-after.yml"].map(|it| (it.into(), sample(it).into()));
-        let page = Page::open("servers");
+        let page = open("servers");
         assert_says(&answer(&page, Msg::FilesRead { files: files.into() }), &["28320 of 100000"]);
         assert_says(
             &answer(&page, edit(Field::Pool, "sessions")),
@@ -284,7 +287,7 @@ mod thorough {
 
     #[test]
     fn a_list_that_is_unchanged_is_the_headline_until_the_user_chooses_it() {
-        let page = Page::open("servers");
+        let page = open("servers");
         let open = |names: [&str; 2]| {
             let files = names.map(|it| (it.into(), sample(it).into()));
             answer(&page, Msg::FilesRead { files: files.into() })
@@ -312,7 +315,7 @@ mod thorough {
             ("cache1\ncache2\ncache3", "3 nodes, one per line"),
             ("user = me\npassword = secret", "line 1: this is no server"),
         ] {
-            let page = Page::open("servers");
+            let page = open("servers");
             assert_says(&answer(&page, paste(text)), &[said]);
             assert_eq!(texts(&page), [text; 2]);
             page.send(paste("paxos.crash"));

@@ -99,7 +99,6 @@ fn show(model: &mut Model, parsed: Parsed) {
     let player = DiagramPlayer::new(parsed);
     let until = player.end();
     let run = Run::imported(RunSource::Diagram, Box::new(player), FILE_STEM, &title, until);
-    model.imported_trace = None;
     show_runs(model, vec![run], Time::ZERO);
 }
 

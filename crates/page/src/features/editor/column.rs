@@ -3,7 +3,6 @@
 use splitbrain_base::lang::Lang;
 use splitbrain_catalog::scripts::SCRIPTS;
 use splitbrain_presentation::player::ViolationView;
-use splitbrain_presentation::script::warning::WarningKind;
 use yew::prelude::*;
 
 use crate::features::editor::code::{CodeProps, MarkedEvent, code};
@@ -16,12 +15,12 @@ use crate::features::editor::search::search;
 use crate::features::editor::strings as words;
 use crate::features::editor::width::{self, Width};
 use crate::state::editor::{Draft, EditorMsg};
-use crate::state::explorer::Task;
 use crate::state::model::{Model, Run};
 use crate::state::msg::Msg;
 use crate::state::panels::Dropdown;
 use crate::state::selection::Selection;
 use crate::state::text_scenario::TextMsg;
+use crate::tool::toolbox;
 use crate::ui::context::{RenderContext, UiContext};
 use crate::ui::controls::dropdown::dropdown;
 use crate::ui::strings::sentences;
@@ -150,7 +149,7 @@ fn field_and_search(context: &RenderContext, wraps: bool) -> Html {
     let is_running = draft.is_none_or(|draft| draft.text == whole);
     let wrong_line = errors.first().map(|error| error.line(text));
     // The model checker's verdict disappears as soon as the text differs from the checked script.
-    let task = if is_running { model.explorer.search() } else { None };
+    let searched = if is_running { toolbox::search(model) } else { None };
 
     let constants = constants(ConstantsProps {
         ui: ui.clone(),
@@ -172,23 +171,14 @@ fn field_and_search(context: &RenderContext, wraps: bool) -> Html {
                     errors,
                     marked_event: if is_running { marked_event(model, run) } else { None },
                     violations: if is_running { violations(context) } else { Vec::new() },
-                    never_ran: task.map(never_ran).unwrap_or_default(),
+                    never_ran: searched.as_ref().map_or_default(|it| it.never_ran.clone()),
                 })
             }
             if ui.editable {
-                { search(context, task, wrong_line) }
+                { search(context, searched.as_ref(), wrong_line) }
             }
         </>
     }
-}
-
-/// The lines of the handlers and branches that the search never ran.
-fn never_ran(task: &Task) -> Vec<u32> {
-    let warnings = task.report.check.warnings.iter();
-    warnings
-        .filter(|warning| warning.kind == WarningKind::NeverRan)
-        .filter_map(|warning| warning.line)
-        .collect()
 }
 
 /// Returns the event whose lines are marked: the selected one, or else the last before the

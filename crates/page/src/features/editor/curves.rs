@@ -6,7 +6,6 @@ use std::rc::Rc;
 use splitbrain_draw::memo::memo_with_hooks;
 use splitbrain_draw::surface::use_size;
 use splitbrain_layout::Size;
-use splitbrain_plots as plots;
 use splitbrain_presentation::script::table::Table;
 use splitbrain_presentation::script::table_samples::TableSamples;
 use splitbrain_sim::time::Time;
@@ -14,6 +13,7 @@ use yew::functional::Hook;
 use yew::prelude::*;
 
 use crate::state::model::SharedPlayer;
+use crate::tool::toolbox::registered;
 use crate::ui::context::{RenderContext, UiContext};
 
 /// The size in px of a plot in a card. The width holds until that is measured.
@@ -78,5 +78,7 @@ fn use_curves(props: &CurvesProps) -> Html {
     }
     let share = room / rows.len() as f64 - LEGEND_HEIGHT;
     let height = if table.has_large_plot() { share.max(SIZE.height) } else { SIZE.height };
-    html! { <div ref={element}>{ plots::curves(&rows, *until, Size { width, height }) }</div> }
+    let draw = registered().and_then(|toolbox| toolbox.curves.get());
+    let plots = draw.map(|draw| draw(&rows, *until, Size { width, height }));
+    html! { <div ref={element}>{ plots }</div> }
 }

@@ -9,9 +9,10 @@ use yew::prelude::*;
 use crate::features::editor::column::{draft, running};
 use crate::features::editor::strings as words;
 use crate::features::story;
-use crate::state::explorer::{Explorer, Task};
-use crate::state::model::Run;
+use crate::state::model::{Model, Run};
 use crate::state::story_index::next_of_path;
+use crate::tool::checker::Stage;
+use crate::tool::toolbox::search;
 use crate::ui::context::RenderContext;
 
 /// Draws an exercise's question, properties and verdict above the script. Empty for other scripts.
@@ -34,9 +35,10 @@ pub fn exercise(context: &RenderContext, script: &str) -> Html {
 
     let draft = draft(model, run);
     let is_changed = draft.is_some_and(|draft| draft.text != script);
-    let is_searched = !is_changed && is_searched(&model.explorer);
-    let verdict = is_searched.then(|| verdict(&model.explorer, script, holds(&checks)));
-    let is_searching = model.explorer.search().is_some_and(|task| !task.report.outcome.is_over());
+    let is_searched = !is_changed && is_searched(model);
+    let stage = search(model).map(|search| search.stage);
+    let verdict = is_searched.then(|| verdict(stage, script, holds(&checks)));
+    let is_searching = stage == Some(Stage::Running);
     let awaits_edit = ui.editable && !is_searching && !awaits_check(context);
     let is_proved = verdict == Some(words::SOLVED);
     let was_solved = run.edited().base.is_some_and(|id| model.gallery.seen.has(id));
@@ -87,17 +89,17 @@ pub fn awaits_check(RenderContext { model, run, .. }: &RenderContext) -> bool {
     // A fix that has come in a link has no draft.
     let has_fix =
         draft(model, run).map_or_else(|| holds(&checks_at_end(run)), |it| it.text == script);
-    has_fix && model.explorer.search().is_none()
+    has_fix && search(model).is_none()
 }
 
 /// Returns the exercise's verdict after a search found no counterexample. `holds` says whether all
 /// properties hold in the exercise's own run.
-fn verdict(explorer: &Explorer, script: &str, holds: bool) -> StaticText {
+fn verdict(stage: Option<Stage>, script: &str, holds: bool) -> StaticText {
     if !holds {
         words::NOT_SOLVED
     } else if SCRIPTS.get().is_some_and(|scripts| (scripts.uses_clocks)(script)) {
         words::ACCEPTED_WITHOUT_CLOCKS
-    } else if explorer.task.as_ref().is_some_and(|task| task.report.check.holds()) {
+    } else if stage == Some(Stage::Proved) {
         words::SOLVED
     } else {
         words::ACCEPTED_UNFINISHED
@@ -107,15 +109,14 @@ fn verdict(explorer: &Explorer, script: &str, holds: bool) -> StaticText {
 /// Whether the exercise is solved: its run satisfies all properties and reaches its goal, and a
 /// search from the editor found no counterexample. The search need not be exhaustive, because a
 /// correct solution may have too many states.
-pub fn is_solved(explorer: &Explorer, run: &Run) -> bool {
-    is_searched(explorer) && holds(&checks_at_end(run))
+pub fn is_solved(model: &Model, run: &Run) -> bool {
+    is_searched(model) && holds(&checks_at_end(run))
 }
 
 /// Whether a search from the editor is over and has found nothing.
-fn is_searched(explorer: &Explorer) -> bool {
-    let is_clean =
-        |task: &Task| task.report.outcome.is_over() && !task.has_found() && !task.has_failed();
-    explorer.draft.is_of_script() && explorer.task.as_ref().is_some_and(is_clean)
+fn is_searched(model: &Model) -> bool {
+    search(model)
+        .is_some_and(|it| it.is_of_script && matches!(it.stage, Stage::Undecided | Stage::Proved))
 }
 
 /// The state of each property at the end of the run. A goal that is not reached fails an exercise,

@@ -5,20 +5,24 @@ use yew::prelude::*;
 use crate::features::editor::exercise::awaits_check;
 use crate::features::editor::strings as words;
 use crate::state::editor::EditorMsg;
-use crate::state::explorer::{ExplorerMsg, Task};
 use crate::state::model::Dialog;
 use crate::state::msg::Msg;
-use crate::tools::explorer;
+use crate::state::tools::CheckMsg;
+use crate::tool::checker::{CheckerPart, Search, Stage};
+use crate::tool::toolbox::{checker, registered};
 use crate::ui::context::RenderContext;
 
 /// Draws the model checker's button and verdicts. `wrong_line` is the line of the script's first
 /// error, which disables the button.
-pub fn search(context: &RenderContext, task: Option<&Task>, wrong_line: Option<u32>) -> Html {
-    let ui = context.ui;
-    let is_working = task.is_some_and(|task| !task.report.outcome.is_over());
-    let bounds = Msg::DialogOpened { dialog: Dialog::Explore };
-    let verdicts = task.map(|_| context.editing(|views| views.verdicts));
+pub fn search(context: &RenderContext, search: Option<&Search>, wrong_line: Option<u32>) -> Html {
+    let RenderContext { ui, model, .. } = *context;
+    if registered().is_none() {
+        return Html::default();
+    }
 
+    let is_working = search.is_some_and(|search| search.stage == Stage::Running);
+    let bounds = Msg::DialogOpened { dialog: Dialog::Explore };
+    let verdicts = search.and(checker()).map(|it| it.view(CheckerPart::Verdicts, ui, model));
     html! {
         <section class="search-box" aria-label={ui.t(words::SEARCH)}>
             { verdicts.unwrap_or_default() }
@@ -27,8 +31,8 @@ pub fn search(context: &RenderContext, task: Option<&Task>, wrong_line: Option<u
             }
             <div class="search-row">
                 if is_working {
-                    <button type="button" onclick={ui.on_click(ExplorerMsg::Stopped)}>
-                        { ui.t(explorer::strings::STOP) }
+                    <button type="button" onclick={ui.on_click(CheckMsg::Stopped)}>
+                        { ui.t(words::STOP) }
                     </button>
                 } else {
                     <button
@@ -44,7 +48,7 @@ pub fn search(context: &RenderContext, task: Option<&Task>, wrong_line: Option<u
                 } else {
                     <kbd aria-hidden="true">{ "Ctrl+Enter" }</kbd>
                     <button type="button" class="quiet small" onclick={ui.on_click(bounds)}>
-                        { ui.t(explorer::strings::EFFORT) }
+                        { ui.t(words::EFFORT) }
                     </button>
                 }
             </div>

@@ -6,6 +6,8 @@ use splitbrain_base::{text, words};
 use splitbrain_script::error::ScriptError;
 
 words! {
+    STOP: "Stop", "停止";
+    EFFORT: "Bounds and limits", "界限与上限";
     SCENARIO: "Scenario", "场景";
     PROTOCOL: "Protocol", "协议";
     OWN_PROTOCOL: "Your own protocol", "自定义协议";

@@ -6,7 +6,6 @@ use std::rc::Rc;
 use splitbrain_base::lang::{Lang, LocalizedText};
 use splitbrain_catalog as catalog;
 use splitbrain_catalog::scripts::{SCRIPTS, Scripts};
-use splitbrain_check::search_job::Budget;
 use splitbrain_scenario::scenario::{Scenario, Story};
 use splitbrain_scenario::validate::{Place, ScenarioError};
 use splitbrain_script::error::ScriptError;
@@ -19,7 +18,8 @@ use crate::state::edits::NotApplied;
 use crate::state::model::{Model, Run};
 use crate::state::msg::{Cmd, Msg, Outcome, PageCmd};
 use crate::state::script::Script;
-use crate::tools::explorer;
+use crate::tool::checker::{Purpose, Stage};
+use crate::tool::toolbox;
 
 /// The debounce delay: a draft runs once the user has not typed for this long.
 pub const DEBOUNCE_MS: i32 = 300;
@@ -142,7 +142,7 @@ fn refuse(model: &mut Model, error: &ScriptError) -> Vec<Cmd> {
 
 /// Runs the draft without the debounce, and repeats the model checker's search if there was one.
 fn rerun(model: &mut Model, scripts: &Scripts) -> Vec<Cmd> {
-    if model.explorer.task.is_some() {
+    if toolbox::search(model).is_some() {
         return update(model, EditorMsg::SearchAsked);
     }
     let draft = model.editor.draft.clone();
@@ -266,7 +266,9 @@ fn without_invalid_entries(mut scenario: Scenario) -> Scenario {
 /// Starts the model checker on the script. An exercise is also judged by its own run, which is
 /// shown meanwhile.
 fn search(model: &mut Model, scripts: &Scripts) -> Vec<Cmd> {
-    let Some(scenario) = searched_scenario(model) else { return Vec::new() };
+    let Some((scenario, checker)) = searched_scenario(model).zip(toolbox::checker()) else {
+        return Vec::new();
+    };
     let text = (scripts.text)(&scenario);
     let is_exercise = (scripts.shown)(text).len() < text.len();
     let mut cmds = Vec::new();
@@ -275,8 +277,8 @@ fn search(model: &mut Model, scripts: &Scripts) -> Vec<Cmd> {
         cmds = apply_edit(model, Edit { text: InText::Leave, ..edit }).unwrap_or_default();
     }
     model.playback.pause();
-    let budget = budget(model);
-    cmds.extend(explorer::update::search_script(model, &scenario, budget, is_exercise));
+    let purpose = if is_exercise { Purpose::Exercise } else { Purpose::Design };
+    cmds.extend(checker.check_script(model, &scenario, purpose));
     cmds
 }
 
@@ -297,12 +299,6 @@ pub fn searched_scenario(model: &Model) -> Option<Scenario> {
     Some(asked)
 }
 
-/// The budget on the `search` line of the script that runs.
-pub fn budget(model: &Model) -> Option<Budget> {
-    let (scripts, text) = model.run()?.script()?.source()?;
-    (scripts.budget)(text)?.parse().ok()
-}
-
 /// Returns the exercise's original scenario with `text` as its script, since the user may have
 /// edited the run. Returns `None` if a counterexample has replaced the original.
 fn own_run(model: &Model, scripts: &Scripts, text: &str) -> Option<Scenario> {
@@ -315,6 +311,12 @@ fn own_run(model: &Model, scripts: &Scripts, text: &str) -> Option<Scenario> {
     let is_given = draft.is_none_or(|draft| draft.hidden > 0);
     match model.edits.first_scenario() {
         Some(first) if is_given => (scripts.with_text)(first, text).ok(),
-        _ => (!model.explorer.has_opened()).then(|| Scenario::clone(present)),
+        _ => (!shows_counterexample(model)).then(|| Scenario::clone(present)),
     }
+}
+
+/// Whether the open run is the counterexample of a search from the editor.
+fn shows_counterexample(model: &Model) -> bool {
+    let found = Stage::Found { has_link: true };
+    toolbox::search(model).is_some_and(|search| search.is_of_script && search.stage == found)
 }

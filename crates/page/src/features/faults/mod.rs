@@ -11,7 +11,7 @@ mod order;
 pub(crate) mod request_form;
 mod request_sentence;
 pub(crate) mod strings;
-pub(crate) mod timing;
+pub mod timing;
 pub(crate) mod unsent;
 pub(crate) mod update;
 mod verbs;

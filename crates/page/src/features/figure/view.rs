@@ -23,6 +23,7 @@ use crate::features::notices::banner::banner;
 use crate::features::panels::header::title;
 use crate::features::pictures;
 use crate::state::options::View;
+use crate::tool::toolbox;
 use crate::ui::context::{RenderContext, UiContext};
 
 struct FigureProps {
@@ -76,7 +77,7 @@ pub fn figure(context: &RenderContext, contexts: &[RenderContext], drawings: Dra
     html! {
         <main>
             <h1 class="hidden">{ title(model, run) }</h1>
-            { context.way_back() }
+            { toolbox::above_run(ui, model) }
             { banner(ui, model) }
             { memo_with_hooks("figure".into(), |props, ctx| use_figure(props).run(ctx), props) }
             { context.editing(|views| views.menu) }

@@ -12,8 +12,8 @@ use crate::state::gallery::{
     CHALLENGES, DESIGNS, EXERCISES, EXPERIMENTS, INCIDENTS, Seen, section_id,
 };
 use crate::state::story_index::{self, Story, Topic};
-use crate::tools::explorer;
 use crate::ui::context::UiContext;
+use crate::ui::strings::budget::of_challenge;
 
 /// A story with the line above its title and the text below it.
 struct Item<'a> {
@@ -34,7 +34,7 @@ pub fn lists(ui: &UiContext, topics: &[Topic], seen: &Seen, open: &str) -> Html 
     };
     let challenges = all().filter_map(|(story, protocol)| {
         let (_, budget) = listing::CHALLENGE_BUDGETS.iter().find(|(id, _)| *id == story.id)?;
-        Some(Item { story, protocol, text: explorer::strings::with(*budget, ui.lang) })
+        Some(Item { story, protocol, text: of_challenge(*budget, ui.lang) })
     });
     let script = |story| Item { story, protocol: None, text: text(story) };
     let designs = story_index::designs(topics).into_iter().map(script);

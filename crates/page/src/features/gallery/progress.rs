@@ -40,7 +40,7 @@ impl Progress {
 }
 
 /// Remembers a story that was seen, or a challenge that was solved.
-pub(crate) fn mark_seen(model: &mut Model, id: &str) -> Vec<Cmd> {
+pub fn mark_seen(model: &mut Model, id: &str) -> Vec<Cmd> {
     if model.gallery.seen.has(id) {
         return Vec::new();
     }

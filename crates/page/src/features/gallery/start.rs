@@ -21,8 +21,6 @@ use crate::state::model::Dialog;
 use crate::state::msg::Msg;
 use crate::state::settings::Layout;
 use crate::state::story_index::{story_count, topics_of_front_door};
-use crate::tools::code;
-use crate::tools::imported_history::open::ADDRESS;
 use crate::ui::context::{RenderContext, UiContext};
 
 /// The props of the sections around the figure. They are memoised on these, so playback does not
@@ -153,7 +151,7 @@ fn for_engineers(ui: &UiContext) -> Html {
     let model_check = entry(icons::TREE, words::MODEL_CHECK, words::MODEL_CHECK_TEXT);
     let history = entry(icons::HISTORY, words::CHECK_HISTORY, words::CHECK_HISTORY_TEXT);
     let trace = entry(icons::TRACE, strings::OPEN_TRACE, words::OPEN_TRACE_TEXT);
-    let open_trace = ui.on_click(Msg::DialogOpened { dialog: Dialog::Trace });
+    let open_trace = ui.on_click(Msg::DialogOpened { dialog: Dialog::Tool("trace") });
     let script = entry(icons::CODE, strings::WRITE_PROTOCOL, words::WRITE_PROTOCOL_TEXT);
 
     html! {
@@ -163,9 +161,9 @@ fn for_engineers(ui: &UiContext) -> Html {
                 { ui.platform.source().map(|source| onward(source, ui.t(words::SOURCE))) }
             </div>
             <ul>
-                { link(code::address::ADDRESS, code) }
+                { link("code", code) }
                 { link(MODEL_CHECK, model_check) }
-                { link(ADDRESS, history) }
+                { link("history", history) }
                 <li>
                     <button type="button" onclick={open_trace}>{ trace }</button>
                 </li>

@@ -6,4 +6,4 @@ pub(crate) mod next_break;
 mod statements;
 mod strings;
 pub(crate) mod update;
-pub(crate) mod verdicts;
+pub mod verdicts;

@@ -1,7 +1,8 @@
 //! What the page reports: problems, banners, failed downloads, and text for screen readers.
 
-pub(crate) mod banner;
+pub mod banner;
+pub mod dialog_frame;
 pub(crate) mod problem;
-pub(crate) mod problems;
+pub mod problems;
 mod strings;
-pub(crate) mod update;
+pub mod update;

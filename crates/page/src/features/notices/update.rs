@@ -5,6 +5,7 @@ use std::rc::Rc;
 use crate::state::model::{Model, Place};
 use crate::state::msg::{Cmd, Msg};
 use crate::state::notices::{FailedDownload, NoticeMsg};
+use crate::tool::toolbox;
 use crate::ui::strings::NOT_EDITABLE;
 
 /// Applies a message about notices. On a retry, returns the message that was waiting for the failed
@@ -40,10 +41,7 @@ pub fn has_work(model: &Model, waiting: Option<&Msg>) -> bool {
             && model.drafts.open.is_none()
         || model.drafts.unsaved.is_some() && !model.options.embed
         || model.story.unfinished_note().is_some()
-        || model.imported_trace.as_ref().is_some_and(|trace| !trace.is_in_address)
-        || model.imported_history.is_some()
-        || model.code.is_some()
-        || model.servers.is_some()
+        || toolbox::loaded().any(|tool| tool.status(model).has_input)
 }
 
 /// Whether a reload should reopen the current run, rather than a link that has just arrived in the

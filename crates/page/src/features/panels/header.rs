@@ -7,7 +7,6 @@ use yew::prelude::*;
 use crate::features::panels::strings as words;
 use crate::features::search::strings::SEARCH;
 use crate::features::{playback, story};
-use crate::state::experiments::{Exit, ExperimentMsg};
 use crate::state::model::{Dialog, Model, Place, Run};
 use crate::state::msg::Msg;
 use crate::state::options::Theme;
@@ -16,6 +15,7 @@ use crate::state::search::SearchMsg;
 use crate::state::settings::{Layout, SettingsMsg};
 use crate::state::story::StoryMsg;
 use crate::state::text_scenario::TextMsg;
+use crate::tool::toolbox;
 use crate::ui::context::UiContext;
 use crate::ui::controls::choices::{Choice, segmented};
 use crate::ui::controls::dropdown::dropdown;
@@ -54,13 +54,14 @@ pub struct HeaderProps {
 pub enum Mode {
     Run,
     Write,
-    Experiments,
+    /// That of the tool with this id.
+    Tool(&'static str),
 }
 
 impl Mode {
     pub fn of(model: &Model) -> Mode {
-        if model.place == Place::Experiment {
-            Mode::Experiments
+        if let Place::Tool(tool) = model.place {
+            Mode::Tool(tool.id)
         } else if model.editor.shows_write {
             Mode::Write
         } else {
@@ -188,25 +189,20 @@ fn protocol(props: &HeaderProps) -> Html {
     dropdown(&props.ui, Dropdown::Protocol, classes!("quiet"), name, props.protocols.clone())
 }
 
-/// The switch between Run, Write and Experiments.
+/// The switch between Run, Write and the tools' modes.
 pub fn modes(ui: &UiContext, mode: Mode) -> Html {
     segmented(ui, story::strings::MODES, mode_choices(ui, mode))
 }
 
 pub fn mode_choices(ui: &UiContext, mode: Mode) -> Vec<Choice> {
-    let (run, write): (Msg, Msg) = match mode {
-        Mode::Experiments => (
-            ExperimentMsg::Left { to: Exit::Run }.into(),
-            ExperimentMsg::Left { to: Exit::Write }.into(),
-        ),
-        Mode::Run | Mode::Write => (StoryMsg::RunShown.into(), TextMsg::Shown.into()),
-    };
-    let mut choices = vec![Choice::new(story::strings::RUN, mode == Mode::Run, run)];
+    let mut choices = vec![Choice::new(story::strings::RUN, mode == Mode::Run, StoryMsg::RunShown)];
     if ui.editable {
-        choices.push(Choice::new(story::strings::WRITE, mode == Mode::Write, write));
+        choices.push(Choice::new(story::strings::WRITE, mode == Mode::Write, TextMsg::Shown));
     }
-    let is_experiment = mode == Mode::Experiments;
-    choices.push(Choice::new(strings::EXPERIMENTS, is_experiment, ExperimentMsg::Entered));
+    choices.extend(toolbox::entries().iter().filter_map(|entry| {
+        let id = entry.info.id;
+        Some(Choice::new(entry.info.mode?, mode == Mode::Tool(id), Msg::ModeEntered { id }))
+    }));
     choices
 }
 

@@ -3,9 +3,9 @@
 use std::rc::Rc;
 
 use splitbrain_base::lang::{StaticText, name_and_meaning};
+use splitbrain_base::prose::capitalised;
 use splitbrain_base::text;
 use splitbrain_draw::memo::memo_with_hooks;
-use splitbrain_experiment::numbers::capitalized;
 use splitbrain_presentation::player::{
     ClusterInfo, EventView, PropertyView, Verdict, ViolationView,
 };
@@ -156,7 +156,7 @@ fn row(props: &PropertiesProps, (property, check): Row) -> Html {
     let mut fact = match check {
         // The mark says that a goal is reached, and the text why it is not.
         Check::Holds if is_goal => String::new(),
-        Check::NotChecked(reason) if is_goal && reason.en.is_empty() => capitalized(&property.text),
+        Check::NotChecked(reason) if is_goal && reason.en.is_empty() => capitalised(&property.text),
         Check::NotChecked(reason) => {
             let reason = if reason.en.is_empty() { &property.text } else { ui.t(reason) };
             sentences::act_on(ui.t(words::NOT_CHECKED_YET), reason, ui.lang)

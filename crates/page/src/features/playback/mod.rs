@@ -1,7 +1,7 @@
 //! Playback: the playhead, its speed, and the transport that moves it.
 
 pub(crate) mod lookahead;
-pub(crate) mod pace;
+pub mod pace;
 pub(crate) mod strings;
 pub(crate) mod transport;
 pub mod update;

@@ -5,7 +5,7 @@ mod key_field;
 mod load;
 pub(crate) mod place;
 pub(crate) mod ring_tools;
-pub(crate) mod strings;
+pub mod strings;
 pub(crate) mod update;
 pub(crate) mod views;
 pub(crate) mod vnodes;

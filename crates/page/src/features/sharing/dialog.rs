@@ -118,7 +118,7 @@ fn body(props: &ShareProps, way: Way) -> Html {
         Way::Embed => (words::EMBED, embed_tab(props)),
         Way::Image => (words::IMAGE, image_tab(props, props.link.as_deref().ok())),
     };
-    let holds_file = props.imported && props.of_test.is_none() && props.link.is_ok();
+    let holds_file = props.imported && props.of_tool.is_none() && props.link.is_ok();
     let error = props.error.as_ref().map(|(line, why)| words::text_error(*line, why));
     let warnings = [
         error.as_ref().map(|it| ui.localized(it)),

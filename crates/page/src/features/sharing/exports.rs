@@ -14,7 +14,6 @@ use crate::features::playback::update::take_in_progress;
 use crate::features::sharing::file_name::file_stem;
 use crate::features::sharing::strings as words;
 use crate::features::story::export::{MEGABYTES_MAX, exported_text};
-use crate::state::imported_trace::ImportedTrace;
 use crate::state::model::{Model, Run};
 use crate::state::msg::Cmd;
 use crate::state::notices::Problem;
@@ -26,17 +25,17 @@ const EVENTS_MAX: u32 = 100_000;
 const STATES_MAX: u32 = 20_000;
 const EVENTS_AT_ONCE: u32 = 1_000;
 
-/// Exports a whole trace, of which the page may show only a window.
-pub type ExportTrace = fn(&ImportedTrace, Format) -> Result<String, LocalizedText>;
-
-pub fn download(model: &mut Model, format: Format, of_trace: Option<ExportTrace>) -> Vec<Cmd> {
+pub fn download(model: &mut Model, format: Format) -> Vec<Cmd> {
     simulate(model, format);
     let Some(run) = model.run() else { return Vec::new() };
+    let text = text_of_run(model, run, format, 0..run.events, "");
+    save(model, format, text)
+}
+
+/// Saves an export under the name of the open run, or says why there is none.
+pub fn save(model: &mut Model, format: Format, text: Result<String, LocalizedText>) -> Vec<Cmd> {
+    let Some(run) = model.run() else { return Vec::new() };
     let name = format!("{}.{}", file_stem(model, run), format.extension());
-    let text = match model.imported_trace.as_ref().zip(of_trace) {
-        Some((trace, export)) => export(trace, format),
-        None => text_of_run(model, run, format, 0..run.events, ""),
-    };
     deliver(model, format, text, |text| Cmd::Download { name, text })
 }
 

@@ -28,7 +28,7 @@ use crate::features::notices::problems;
 use crate::features::open::{choose_pace, fail, open_fresh, open_sandbox};
 use crate::features::panels::header::title;
 use crate::features::sharing::arrival::{has_senders_story, keep_text};
-use crate::features::sharing::exports::{self, ExportTrace};
+use crate::features::sharing::exports;
 use crate::features::sharing::file_name::{file_stem, readme_image};
 use crate::features::sharing::gif_recording;
 use crate::features::sharing::quotation::quotation;
@@ -36,11 +36,10 @@ use crate::features::sharing::strings as words;
 use crate::features::sharing::{address, preview};
 use crate::features::story::answer;
 use crate::features::story::writing::update::true_story;
-use crate::state::imported_trace::Replay;
 use crate::state::model::Model;
 use crate::state::msg::{Cmd, Outcome};
 use crate::state::sharing::{Copied, ExportMsg, ReadmeTheme, StartGif};
-use crate::tools::imported_trace;
+use crate::tool::toolbox::Replay;
 
 const EVENTS_AT_ONCE: u32 = 10_000;
 /// The width in px of a README's image, whose labels stay legible when a phone scales it down.
@@ -140,7 +139,6 @@ pub fn update(
     model: &mut Model,
     msg: ExportMsg,
     link: WriteLink,
-    export_trace: Option<ExportTrace>,
     gif: &Chunk<StartGif>,
     drawings: Drawings,
 ) -> Outcome {
@@ -149,7 +147,7 @@ pub fn update(
     }
     Ok(match msg {
         ExportMsg::SaveAsked => save(model),
-        ExportMsg::ExportAsked { format } => exports::download(model, format, export_trace),
+        ExportMsg::ExportAsked { format } => exports::download(model, format),
         ExportMsg::DiagramCopied => exports::copy_diagram(model),
         ExportMsg::LinkCopied { site } => {
             copy(link(model).ok().map(|payload| address::of_link(model, &site, &payload)))
@@ -173,9 +171,6 @@ fn copy(text: Option<String>) -> Vec<Cmd> {
 }
 
 fn save(model: &mut Model) -> Vec<Cmd> {
-    if let Some(opened) = &model.imported_trace {
-        return imported_trace::open::save(opened);
-    }
     let Some(run) = model.run() else { return Vec::new() };
     if model.is_diagram()
         && let Some(last) = &model.text.last

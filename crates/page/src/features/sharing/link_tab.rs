@@ -12,7 +12,6 @@ use crate::features::sharing::{address, moments, strings as words};
 use crate::state::msg::Msg;
 use crate::state::sharing::{Copied, ExportMsg, Heading};
 use crate::state::story::WritingMsg;
-use crate::tools::imported_trace;
 use crate::ui::context::UiContext;
 use crate::ui::strings::{self, sentences};
 
@@ -41,7 +40,7 @@ pub fn link_tab(props: &ShareProps) -> Html {
                 { memo(heading_fields, Fields { ui: ui.clone(), heading, revision }) }
             }
             { link_with_buttons(props) }
-            { for props.of_test.clone() }
+            { for props.of_tool.clone() }
             <details class="more-ways" open={shows_more}>
                 <summary>{ ui.t(words::MORE_WAYS) }</summary>
                 { save_button(props) }
@@ -176,9 +175,9 @@ pub fn cautions(ui: &UiContext, link: &str) -> Html {
 
 fn save_button(props: &ShareProps) -> Html {
     let ui = &props.ui;
-    let label = if props.imported { imported_trace::strings::SAVE } else { strings::SAVE_FILE };
+    let label = if props.imported { words::SAVE_TRACE } else { strings::SAVE_FILE };
     html! {
-        if props.of_test.is_none() {
+        if props.of_tool.is_none() {
             <div class="buttons">
                 <button type="button" onclick={ui.on_click(ExportMsg::SaveAsked)}>
                     { ui.t(label) }

@@ -20,7 +20,8 @@ use crate::features::text_scenario::reading::Reading;
 use crate::state::model::{Model, Run};
 use crate::state::sharing::{Copied, GifExport, Heading, Site};
 use crate::state::text_scenario::Origin;
-use crate::ui::context::{Link, LoadedViews, UiContext};
+use crate::tool::{Part, toolbox};
+use crate::ui::context::{Link, UiContext};
 
 #[derive(PartialEq)]
 pub struct ShareProps {
@@ -53,7 +54,7 @@ pub struct ShareProps {
     /// Whether this is a Mermaid diagram, which has no events to export.
     pub is_diagram: bool,
     /// A test's own section, which replaces the Save button.
-    pub of_test: Option<Html>,
+    pub of_tool: Option<Html>,
     /// The scenario's text, if somebody has written it or the editor shows it.
     pub text: Option<String>,
     /// The name of saved files, without their extension.
@@ -68,7 +69,6 @@ impl ShareProps {
         model: &Model,
         run: &Run,
         link: Option<&Link>,
-        loaded: LoadedViews,
         drawings: Drawings,
     ) -> ShareProps {
         let site = Site { page: ui.platform.address(), previews: ui.platform.link("previews") };
@@ -97,12 +97,9 @@ impl ShareProps {
             is_outdated: editor::update::unlinked_text(model).or(model.text.unlinked()).is_some(),
             error: error.map(|it| (it.line, it.message.clone())),
             has_ring: model.has_ring(),
-            imported: model.is_imported() && !model.is_diagram(),
+            imported: model.permits().is_some(),
             is_diagram: model.is_diagram(),
-            of_test: match loaded.code {
-                Some(test) if model.is_testing() => Some((test.share)(ui, model)),
-                _ => None,
-            },
+            of_tool: toolbox::shown(model).and_then(|tool| tool.view(Part::Share, ui, model)),
             text: text_of_link(&payload).or(shown.map(|it| it.text.clone())),
             file_stem: file_stem(model, run),
             gif: model.gif.as_ref().map(GifStatus::of),

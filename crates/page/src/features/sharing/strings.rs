@@ -62,6 +62,7 @@ words! {
         "链接太长，手机难以从屏幕上识别它的二维码。";
     NOTHING_UPLOADED: "Nothing is uploaded: the link contains the whole run.",
         "不会上传任何内容：链接包含整个运行。";
+    SAVE_TRACE: "Save trace", "保存轨迹";
     EXPERIMENT_HINT:
         "Nothing is uploaded: the link describes the experiment, and each reader’s browser computes the same results.",
         "不会上传任何内容：链接描述了整个实验，每位读者的浏览器都会算出相同的结果。";

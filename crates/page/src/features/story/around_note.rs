@@ -9,13 +9,16 @@ use yew::prelude::*;
 use crate::features::faults::strings::displaced;
 use crate::features::story::{course, exercise, prediction_view, strings as words};
 use crate::state::edits::EditMsg;
-use crate::state::experiments::ExperimentMsg;
 use crate::state::model::Dialog;
 use crate::state::msg::Msg;
 use crate::state::story::{StoryMsg, ViolationStage};
+use crate::tool::toolbox::{checker, named};
 use crate::ui::context::RenderContext;
 use crate::ui::derived::FaultEffect;
 use crate::ui::strings;
+
+/// The id of the tool that makes a story's experiment over many runs.
+const EXPERIMENT: &str = "experiment";
 
 /// Draws the context above a note: a mark for an earlier violation, a notice that an edit had no
 /// effect, and the question that the note answers.
@@ -117,15 +120,16 @@ pub fn ended(context: &RenderContext) -> Html {
                 // A question without an experiment is for the reader to try with the tools.
                 <b>{ question }</b>
             }
-            if !is_changed && let Some(many) = model.telling.facts().experiment {
+            if !is_changed
+                && let Some(many) = named(EXPERIMENT).and(model.telling.facts().experiment) {
                 <button
                     type="button" class="primary many-runs"
-                    onclick={ui.on_click(ExperimentMsg::Entered)}
+                    onclick={ui.on_click(Msg::ModeEntered { id: EXPERIMENT })}
                 >
                     { ui.t(many.button) }
                 </button>
             }
-            if is_rule_harmless(context) {
+            if is_rule_harmless(context) && checker().is_some() {
                 <button
                     type="button" class="dare-it"
                     onclick={ui.on_click(Msg::DialogOpened { dialog: Dialog::Explore })}

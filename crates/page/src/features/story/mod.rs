@@ -8,7 +8,7 @@ mod approach;
 pub(crate) mod around_note;
 pub(crate) mod band;
 pub(crate) mod challenge;
-pub(crate) mod course;
+pub mod course;
 pub(crate) mod course_links;
 pub(crate) mod course_record;
 pub(crate) mod exercise;

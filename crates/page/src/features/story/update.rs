@@ -186,8 +186,7 @@ fn pick_pace(model: &mut Model, choice: PaceChoice) {
 
 /// Begins or ends a presentation, which waits for its presenter.
 pub(crate) fn switch_presentation(model: &mut Model) -> Vec<Cmd> {
-    // A test has no story to present.
-    if !model.has_test() {
+    if model.permits().is_none_or(|it| it.presentation) {
         model.story.is_presented = !model.story.is_presented;
     }
     if model.story.is_presented {

@@ -5,4 +5,4 @@ mod language;
 pub(crate) mod open;
 pub(crate) mod reading;
 pub(crate) mod strings;
-pub(crate) mod update;
+pub mod update;

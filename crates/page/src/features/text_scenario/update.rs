@@ -6,11 +6,10 @@ use std::rc::Rc;
 use splitbrain_base::chunk::File;
 use splitbrain_base::lang::LocalizedText;
 use splitbrain_catalog as catalog;
-use splitbrain_experiment_runs::{Repetition, repeat};
 use splitbrain_mermaid::detect::is_mermaid;
 use splitbrain_narration::story::subject::has_story_of_gallery;
 use splitbrain_scenario::text::after_keyword;
-use splitbrain_scenario::text::{Diagnostic, LINK_KEY, link_with_text, text_of_link};
+use splitbrain_scenario::text::{LINK_KEY, link_with_text, text_of_link};
 use splitbrain_scenario::validate::ValidScenario;
 use splitbrain_sim::time::Time;
 use splitbrain_steps::{Source, absent, amend, amend_at_fixed_times, print, with_script};
@@ -206,7 +205,7 @@ fn write_edit(model: &mut Model, before: &ValidScenario) -> Outcome {
 }
 
 /// The text that was written for the run `before`, and the script that it may name.
-fn written_source(model: &Model, before: &ValidScenario) -> Option<(String, Option<String>)> {
+pub fn written_source(model: &Model, before: &ValidScenario) -> Option<(String, Option<String>)> {
     let last = model.text.last.as_deref();
     let read = last.and_then(Reading::of);
     let text = model.text.typed.clone().or_else(|| source(last?))?;
@@ -218,12 +217,6 @@ fn written_source(model: &Model, before: &ValidScenario) -> Option<(String, Opti
 fn source(text: &ScenarioText) -> Option<String> {
     let is_unread = text.origin == Origin::Linked && text.reading.is_none();
     if is_unread { text_of_link(&text.link) } else { Some(text.text.clone()) }
-}
-
-/// The experiment that repeats the written text; `None` if its link has lost it.
-pub fn experiment(model: &Model) -> Option<Result<Repetition, Diagnostic>> {
-    let (text, script) = written_source(model, model.run()?.whole.as_ref()?)?;
-    Some(repeat(Source { text: &text, script: script.as_deref(), keys: "" }))
 }
 
 /// Shows how the run ends, as soon as it is narrated.

@@ -7,29 +7,29 @@ use yew::prelude::*;
 
 use crate::features::panels::header::title;
 use crate::features::{editor, story};
-use crate::shell::app::{panels, question, right_pane, stage, strings as words};
-use crate::state::model::RunSource;
+use crate::shell::app::{panels, question, right_pane, stage};
+use crate::tool::Part;
+use crate::tool::toolbox::part_of_run;
 use crate::ui::context::RenderContext;
-use crate::ui::strings;
 
 pub fn page(context: &RenderContext, contexts: &[RenderContext]) -> Html {
     let RenderContext { model, run, .. } = *context;
     let is_closed = model.hidden().has(Sign::Timeline) || model.has_closed_timeline();
     let has_pane = !is_closed || model.panels.has_details_open();
     // Share takes the place of the pane, unless that is above a trace's events.
-    let is_replaced = model.sharing.is_some() && !model.lists_trace_events();
+    let is_replaced = model.sharing.is_some() && !model.lists_events();
     let pane = (has_pane && !is_replaced && !model.is_diagram())
         .then(|| right_pane::pane(context, contexts));
     html! {
         <>
             <main class={classes!("run", context.has_column().then_some("has-column"))}>
-                if (!model.is_imported() || model.is_diagram()) && !question::has_heading(context) {
+                if model.permits().is_none() && !question::has_heading(context) {
                     <h1 class="hidden">{ title(model, run) }</h1>
                 }
                 { left_column(context) }
-                if model.lists_trace_events() {
+                if model.lists_events() {
                     <div class="center">
-                        { pane }{ context.imported_trace(|views| views.events) }
+                        { pane }{ part_of_run(context, Part::Events(context)) }
                     </div>
                 } else if model.is_diagram() {
                     <div class="center">{ stage::of_diagram(context) }</div>
@@ -55,11 +55,10 @@ pub fn page(context: &RenderContext, contexts: &[RenderContext]) -> Html {
 /// program, or a script.
 fn left_column(context: &RenderContext) -> Html {
     let RenderContext { ui, model, .. } = *context;
-    let (name, content) = match model.run_source() {
+    let (name, content) = match model.permits() {
         _ if model.editor.shows_write => (story::strings::WRITE, context.text_column()),
-        RunSource::Trace => (strings::STORY, context.imported_trace(|views| views.panel)),
-        RunSource::Test => (words::TEST, context.code(|views| views.results)),
-        RunSource::Scenario | RunSource::Diagram => {
+        Some(permits) => (permits.column, part_of_run(context, Part::Column(context))),
+        None => {
             let Some(editor) = context.shown_editor() else { return Html::default() };
             (editor::strings::SCRIPT, (editor.column)(context))
         }

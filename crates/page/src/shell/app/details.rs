@@ -8,18 +8,25 @@ use crate::features::comparison::sides;
 use crate::shell::app::panels;
 use crate::shell::app::strings as words;
 use crate::state::panels::{PanelMsg, Tab, TimelineView};
+use crate::tool::Part;
+use crate::tool::toolbox::part_of_run;
 use crate::ui::context::RenderContext;
 use crate::ui::controls::choices::TAB_PANEL;
 use crate::ui::strings;
 
-const TABS: [(Tab, StaticText); 6] = [
-    (Tab::State, strings::STATE),
-    (Tab::Events, strings::LOG),
-    (Tab::Checks, words::CHECKS),
-    (Tab::Stderr, words::STDERR),
-    (Tab::Rules, strings::RULES),
-    (Tab::Setup, words::SETUP),
-];
+/// The tabs that are offered, with their names.
+fn offered(context: &RenderContext) -> Vec<(Tab, StaticText)> {
+    let of_tool = context.model.permits().and_then(|it| it.tab).unwrap_or_default();
+    let tabs = [
+        (Tab::State, strings::STATE),
+        (Tab::Events, strings::LOG),
+        (Tab::Checks, words::CHECKS),
+        (Tab::OfTool, of_tool),
+        (Tab::Rules, strings::RULES),
+        (Tab::Setup, words::SETUP),
+    ];
+    tabs.into_iter().filter(|(tab, _)| is_offered(context, *tab)).collect()
+}
 
 /// The number of properties that are violated at the playhead, if any is.
 pub fn violation_count(context: &RenderContext) -> Html {
@@ -42,7 +49,7 @@ pub fn panel(context: &RenderContext) -> Html {
 
 pub fn tabs(context: &RenderContext) -> Html {
     let RenderContext { ui, model, .. } = *context;
-    let offered: Vec<_> = TABS.into_iter().filter(|(tab, _)| is_offered(context, *tab)).collect();
+    let offered = offered(context);
     let picked = offered.iter().find(|(tab, _)| *tab == model.panels.shown_tab());
     let Some(&(shown, name)) = picked.or(offered.first()) else { return Html::default() };
 
@@ -82,19 +89,19 @@ pub fn is_offered(context: &RenderContext, tab: Tab) -> bool {
     let is_simulated = !model.is_imported();
     match tab {
         Tab::State => !model.options.hides("state"),
-        Tab::Events if model.lists_trace_events() => false,
+        Tab::Events if model.lists_events() => false,
         Tab::Events => {
             !model.options.hides("log") && model.panels.timeline_view != TimelineView::Log
         }
         Tab::Checks => is_simulated && !model.options.hides("properties"),
-        Tab::Stderr => model.has_test(),
+        Tab::OfTool => model.permits().is_some_and(|it| it.tab.is_some()),
         // The script editor already has a script's rule switches.
         Tab::Rules => {
             is_simulated
                 && (model.shows_text() || context.shown_editor().is_none())
                 && !model.options.hides("rules")
         }
-        Tab::Setup => is_simulated || model.has_test(),
+        Tab::Setup => is_simulated || model.has_faults_of_tool(),
     }
 }
 
@@ -106,9 +113,11 @@ fn content(context: &RenderContext, tab: Tab) -> Html {
             let verdicts = context.loaded.lanes.map(|views| (views.verdicts)(context));
             html! { <>{ verdicts }{ panels::properties(context) }</> }
         }
-        Tab::Stderr => context.code(|views| views.stderr),
+        Tab::OfTool => part_of_run(context, Part::Tab(tab, context)),
         Tab::Rules => panels::rules(context),
-        Tab::Setup if context.model.has_test() => context.code(|views| views.setup),
+        Tab::Setup if context.model.has_faults_of_tool() => {
+            part_of_run(context, Part::Tab(tab, context))
+        }
         Tab::Setup => panels::setup(context),
     }
 }

@@ -9,6 +9,7 @@ use crate::shell::app::question;
 use crate::state::model::{Dialog, Model, Place};
 use crate::state::options::Layer;
 use crate::state::settings::Layout;
+use crate::tool::{Part, toolbox};
 use crate::ui::context::{DrawingCallbacks, Link, LoadedViews, RenderContext, UiContext};
 use crate::ui::derived::DerivedState;
 use crate::ui::strings;
@@ -36,9 +37,8 @@ fn page_class(model: &Model, shows_question: bool) -> Classes {
         match model.place {
             Place::Start => "front-door",
             Place::Gallery => "gallery",
-            Place::History => "history-page",
-            Place::Experiment => "experiment-page",
-            Place::Code | Place::Servers | Place::Run => "",
+            Place::Tool(tool) => tool.class,
+            Place::Run => "",
         },
         (model.runs.len() > 1).then_some("several"),
         (is_page && model.story.waits_at_notes).then_some("telling"),
@@ -74,17 +74,9 @@ pub fn page(
     let contexts: Vec<RenderContext> = contexts.collect();
 
     let body = match (contexts.get(model.side), model.layer()) {
-        _ if model.place == Place::History => {
-            loaded.imported_history.map_or_else(waiting, |page| page(ui, model))
-        }
-        _ if model.place == Place::Experiment => {
-            loaded.experiments.map_or_else(waiting, |views| (views.page)(ui, model))
-        }
-        _ if model.place == Place::Code => {
-            loaded.code.map_or_else(waiting, |views| (views.page)(ui, model))
-        }
-        _ if model.place == Place::Servers => {
-            loaded.servers.map_or_else(waiting, |page| page(ui, model))
+        _ if matches!(model.place, Place::Tool(_)) => {
+            let screen = toolbox::shown(model).and_then(|tool| tool.view(Part::Screen, ui, model));
+            screen.unwrap_or_else(waiting)
         }
         (Some(context), _) if model.place == Place::Start => {
             loaded.start.map_or_else(waiting, |start| start(context))

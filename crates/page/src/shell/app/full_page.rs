@@ -5,6 +5,7 @@ use yew::prelude::*;
 use crate::features::notices::banner::banner;
 use crate::shell::app::{desktop, panels, phone};
 use crate::state::settings::Layout;
+use crate::tool::toolbox;
 use crate::ui::context::RenderContext;
 use crate::ui::glossary;
 
@@ -14,7 +15,7 @@ pub fn full(context: &RenderContext, contexts: &[RenderContext]) -> Html {
     html! {
         <>
             { (!model.story.is_presented).then(|| panels::header(context)) }
-            { context.way_back() }
+            { toolbox::above_run(ui, model) }
             { context.editing(|views| views.to_course) }
             { context.editing(|views| views.unsaved_warning) }
             { banner(ui, model) }

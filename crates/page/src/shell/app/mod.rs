@@ -35,6 +35,7 @@ use crate::state::msg::Msg;
 use crate::state::playback::PlaybackMsg;
 use crate::state::selection::{FaultMenu, SelectionMsg};
 use crate::state::story::StoryMsg;
+use crate::tool::toolbox;
 use crate::ui::context::{DrawingCallbacks, UiContext};
 use crate::ui::derived::DerivedState;
 use crate::ui::derived::stage::refresh as refresh_stage;
@@ -103,12 +104,10 @@ impl App {
         for (side, (derived, _)) in self.sides.iter_mut().enumerate() {
             derive(derived, &model, side);
         }
-        let history = model.imported_history.clone();
-        drop(model);
         store.0.work(|has_time| {
             self.sides.iter_mut().all(|(derived, _)| derived.ring.compare(has_time))
                 && !self.sides.iter().any(|(derived, _)| derived.lacks_rows())
-                && history.is_none_or(|page| page.borrow_mut().work(has_time))
+                && toolbox::loaded().all(|tool| tool.work(&model, has_time))
         });
     }
 }

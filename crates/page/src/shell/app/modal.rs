@@ -1,6 +1,5 @@
 //! The open dialog in its frame.
 
-use splitbrain_base::lang::StaticText;
 use splitbrain_catalog as catalog;
 use splitbrain_draw::figure::Drawings;
 use splitbrain_draw::memo::memo;
@@ -11,24 +10,21 @@ use crate::features::comparison::dialog::{CompareProps, compare};
 use crate::features::edits::rename;
 use crate::features::faults::offer::offered_request;
 use crate::features::faults::request_form::{AskProps, ask};
-use crate::features::notices::banner::{FailedDownloadProps, failed_download};
+use crate::features::notices::dialog_frame::framed;
 use crate::features::ring::{self, place};
 use crate::features::search::field::field;
 use crate::features::search::strings::SEARCH;
 use crate::features::settings::dialog::settings;
 use crate::features::settings::help::{HelpProps, help};
 use crate::features::sharing::dialog::in_dialog;
-use crate::features::sharing::experiment::share_experiment;
 use crate::features::sharing::props::ShareProps;
 use crate::features::{drafts, header_menu, site_menu};
-use crate::state::model::{Dialog, Model, Run};
-use crate::state::msg::Msg;
-use crate::tools::explorer;
-use crate::tools::explorer::dialog::{ExploreProps, explore};
-use crate::tools::explorer::update::offered_draft;
-use crate::tools::imported_trace::intro;
+use crate::state::model::{Dialog, Model, Place, Run};
+use crate::state::tools::ToolInfo;
+use crate::tool::checker::CheckerPart;
+use crate::tool::{Part, toolbox};
 use crate::ui::context::{Link, LoadedViews, UiContext};
-use crate::ui::controls::dialog::{self as frame, DialogProps, Width};
+use crate::ui::controls::dialog::Width;
 use crate::ui::derived::DerivedState;
 use crate::ui::strings;
 
@@ -43,9 +39,6 @@ pub fn dialog(
     let Some(dialog) = &model.dialog else { return Html::default() };
 
     // These need no run.
-    if let Dialog::Trace = dialog {
-        return framed(ui, model, intro::TITLE, Width::Normal, intro::intro(ui));
-    }
     if let Dialog::Drafts = dialog {
         let body = drafts::list::list(ui, model);
         return framed(ui, model, drafts::strings::DRAFTS, Width::Normal, body);
@@ -63,21 +56,22 @@ pub fn dialog(
     if let Dialog::Tools = dialog {
         return framed(ui, model, header_menu::TOOLS, Width::Wide, site_menu::menu(ui, model));
     }
-    if let (Dialog::Share, Some(shown)) = (dialog, model.experiment()) {
-        let body = share_experiment(ui, shown, model.copied, model.settings.shown_theme());
-        return framed(ui, model, strings::SHARE_EXPERIMENT, Width::Wide, body);
+    if let (Dialog::Tool(id), _) | (Dialog::Share, Place::Tool(ToolInfo { id, .. })) =
+        (dialog, model.place)
+    {
+        let tool = toolbox::named(id).and_then(|entry| entry.tool().ok());
+        return tool.and_then(|tool| tool.view(Part::Dialog, ui, model)).unwrap_or_default();
     }
 
     let Some(run) = model.run() else { return Html::default() };
     match dialog {
         Dialog::Share => {
-            let body = in_dialog(ShareProps::new(ui, model, run, link, loaded, drawings));
+            let body = in_dialog(ShareProps::new(ui, model, run, link, drawings));
             framed(ui, model, strings::SHARE_TITLE, Width::Wide, body)
         }
         Dialog::Compare => compare_dialog(ui, model, run, derived, loaded),
         Dialog::Explore => {
-            let body = explorer(ui, model, run, derived);
-            framed(ui, model, explorer::strings::TITLE, Width::Wide, body)
+            toolbox::checker().map_or_default(|it| it.view(CheckerPart::Dialog(derived), ui, model))
         }
         Dialog::RingRequest { act, .. } => {
             let body = ring::views::place_dialog(ui, model, derived);
@@ -105,37 +99,6 @@ pub fn dialog(
 /// The search in a dialog. It needs no run.
 pub fn search(ui: &UiContext, model: &Model, loaded: LoadedViews) -> Html {
     framed(ui, model, SEARCH, Width::Wide, field(ui, model, loaded))
-}
-
-fn explorer(ui: &UiContext, model: &Model, run: &Run, derived: &DerivedState) -> Html {
-    explore(ExploreProps {
-        ui: ui.clone(),
-        cluster: run.cluster.clone(),
-        scenario: run.scenario.clone(),
-        draft: offered_draft(model),
-        task: model.explorer.task.clone(),
-        strip: model.explorer.strip.clone(),
-        time: run.playhead.time,
-        is_broken: !derived.violations.is_empty(),
-    })
-}
-
-/// Wraps `body` in a dialog. A dialog hides the page's banner, so it reports failed downloads too.
-fn framed(ui: &UiContext, model: &Model, title: StaticText, width: Width, body: Html) -> Html {
-    let has_run = model.is_open();
-    let children = html! {
-        <>
-            if model.notices.failed_download.is_some() {
-                { failed_download(&FailedDownloadProps { ui: ui.clone(), has_run }) }
-            }
-            { body }
-        </>
-    };
-    let title = ui.t(title);
-    let close = Msg::DialogClosed;
-    let props =
-        DialogProps { ui: ui.clone(), id: "dialog", close, title: title.into(), width, children };
-    frame::dialog(title, props)
 }
 
 fn compare_dialog(

@@ -17,6 +17,7 @@ use crate::state::options::View;
 use crate::state::panels::{Dropdown, Sheet};
 use crate::state::selection::{Menu, Selection};
 use crate::state::settings::Layout;
+use crate::tool::toolbox::checker;
 use crate::ui::context::RenderContext;
 
 pub fn header(context: &RenderContext) -> Html {
@@ -164,7 +165,7 @@ pub fn properties(context: &RenderContext) -> Html {
         explanation: context.loaded.editing.map(|views| properties::Explanation(views.explanation)),
         glossary: context.glossary(),
         // The editor has a button of its own for that.
-        may_search: ui.editable && context.shown_editor().is_none(),
+        may_search: ui.editable && checker().is_some() && context.shown_editor().is_none(),
     })
 }
 

@@ -9,11 +9,11 @@ use crate::features::comparison::sides;
 use crate::features::panels::header::title;
 use crate::features::{editor, ring, story};
 use crate::shell::app::{details, panels, question, stage, strings as words, timeline_tab};
-use crate::state::model::RunSource;
 use crate::state::panels::{PanelMsg, Sheet};
 use crate::state::selection::Tool;
 use crate::state::settings::Layout;
-use crate::tools::imported_trace;
+use crate::tool::Part;
+use crate::tool::toolbox::part_of_run;
 use crate::ui::context::RenderContext;
 use crate::ui::strings;
 
@@ -27,8 +27,8 @@ pub fn page(context: &RenderContext, contexts: &[RenderContext]) -> Html {
     // An example or an exercise is opened to be edited, and a shared script to be watched.
     let opened = model.edits.first_scenario().unwrap_or(run.edited());
     let is_example = opened.base.is_some() || opened.params == Default::default();
-    let is_users =
-        is_example && context.shown_editor().is_some() && !story.waits_at_notes || model.has_test();
+    let is_users = is_example && context.shown_editor().is_some() && !story.waits_at_notes
+        || model.permits().is_some_and(|it| it.opens_at_sheet);
     let shows_plot = timeline_tab::shows_plot(context);
     let watched = if shows_plot { Sheet::Diagram } else { Sheet::Cluster };
     let first = if is_users { Sheet::Source } else { watched };
@@ -108,13 +108,12 @@ fn is_phone(context: &RenderContext) -> bool {
 
 fn sheets(context: &RenderContext) -> Vec<(Sheet, StaticText)> {
     let RenderContext { model, run, .. } = *context;
-    let source = match model.run_source() {
-        RunSource::Trace => Some(imported_trace::strings::SEARCH),
-        RunSource::Test => Some(words::TEST),
-        _ if model.editor.shows_write => Some(story::strings::WRITE),
-        RunSource::Scenario | RunSource::Diagram => run.script().map(|_| editor::strings::SCRIPT),
+    let source = match model.permits() {
+        Some(permits) => Some(permits.sheet),
+        None if model.editor.shows_write => Some(story::strings::WRITE),
+        None => run.script().map(|_| editor::strings::SCRIPT),
     };
-    let picture = if model.lists_trace_events() {
+    let picture = if model.lists_events() {
         strings::LOG
     } else if ring::views::is_shown(context) {
         ring::strings::RING
@@ -137,8 +136,8 @@ fn content(context: &RenderContext, contexts: &[RenderContext], sheet: Sheet) ->
         Sheet::Cluster | Sheet::Diagram if context.model.is_diagram() => stage::of_diagram(context),
         // A tablet has its tools above every sheet.
         Sheet::Source => html! { <>{ source(context) }{ stage::menu(context) }</> },
-        Sheet::Cluster if context.model.lists_trace_events() => {
-            context.imported_trace(|views| views.events)
+        Sheet::Cluster if context.model.lists_events() => {
+            part_of_run(context, Part::Events(context))
         }
         Sheet::Cluster => html! {
             <>
@@ -146,7 +145,7 @@ fn content(context: &RenderContext, contexts: &[RenderContext], sheet: Sheet) ->
                 { question::with_lead(context) }
                 if is_phone(context) {
                     { stage::narrow_stage(context, contexts) }
-                    { context.code(|views| views.toolbar) }
+                    { part_of_run(context, Part::Toolbar(context)) }
                 } else {
                     { stage::bench(context, contexts) }
                 }
@@ -190,11 +189,8 @@ fn source(context: &RenderContext) -> Html {
     match context.editor() {
         _ if model.editor.shows_write => context.text_column(),
         Some(editor) => (editor.script)(context),
-        _ if model.run_source() == RunSource::Trace => {
-            html! { <div class="padded">{ context.imported_trace(|views| views.panel) }</div> }
-        }
-        _ if model.has_test() => {
-            html! { <div class="padded">{ context.code(|views| views.results) }</div> }
+        _ if model.permits().is_some() => {
+            html! { <div class="padded">{ part_of_run(context, Part::Column(context)) }</div> }
         }
         _ => Html::default(),
     }

@@ -15,6 +15,8 @@ use crate::shell::app::{details, strings as words};
 use crate::state::options::Layer;
 use crate::state::panels::Sheet;
 use crate::state::panels::{Dropdown, PanelMsg, Tab};
+use crate::tool::Part;
+use crate::tool::toolbox::part_of_run;
 use crate::ui::context::RenderContext;
 use crate::ui::controls::icon::Icon;
 use crate::ui::strings;
@@ -69,10 +71,10 @@ pub fn of_diagram(context: &RenderContext) -> Html {
     }
 }
 
-/// The open menu of a node or a message. The test of a real program has its own.
+/// The open menu of a node or a message. A tool that injects faults has its own.
 pub fn menu(context: &RenderContext) -> Html {
-    if context.model.has_test() {
-        context.code(|views| views.menu)
+    if context.model.has_faults_of_tool() {
+        part_of_run(context, Part::Menu(context))
     } else {
         context.editing(|views| views.menu)
     }
@@ -81,7 +83,7 @@ pub fn menu(context: &RenderContext) -> Html {
 /// The line of tools, which keeps its place while they load.
 pub fn toolbar(context: &RenderContext) -> Html {
     if !context.model.has_tools() {
-        return context.code(|views| views.toolbar);
+        return part_of_run(context, Part::Toolbar(context));
     }
     html! { <div class="toolbar">{ context.editing(|views| views.tools) }</div> }
 }

@@ -3,8 +3,6 @@
 use splitbrain_base::words;
 
 words! {
-    TEST: "Test", "测试";
-    STDERR: "Stderr", "标准错误";
     SETUP: "Setup", "设置";
     CHECKS: "Checks", "检查";
     DETAILS: "Details", "详情";

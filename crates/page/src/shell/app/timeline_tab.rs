@@ -51,7 +51,7 @@ pub fn timeline(context: &RenderContext, contexts: &[RenderContext]) -> Html {
 pub fn options(context: &RenderContext, contexts: &[RenderContext]) -> Html {
     html! {
         <>
-            if !context.model.lists_trace_events() {
+            if !context.model.lists_events() {
                 { switch(context) }
             }
             if shown(context) == TimelineView::Diagram && !shows_plot(context) {

@@ -21,13 +21,13 @@ use crate::shell::chunks::tables::Editing;
 use crate::shell::chunks::{self, EDITING, TEXT, VIEWING, fetch};
 use crate::shell::store::{Store, StoreHandle};
 use crate::state::edits::EditMsg;
-use crate::state::experiments::ShownExperiment;
 use crate::state::model::{Model, Run};
 use crate::state::msg::Msg;
 use crate::state::options::Theme;
 use crate::state::playback::PlaybackMsg;
 use crate::state::selection::Selection;
 use crate::state::settings::SettingsMsg;
+use crate::tool::toolbox::{self, Entry};
 
 type Command = fn() -> Msg;
 
@@ -239,8 +239,16 @@ fn state(store: &Store) -> JsValue {
         ("link", text_or_null(payload(store))),
         ("endless", Json::Bool(model.is_endless())),
         ("ending", ending(&model, model.side)),
-        ("experiment", model.experiment().map_or(Json::Null, experiment)),
     ];
+
+    for entry @ Entry { info, .. } in toolbox::entries() {
+        let is_shown = model.shown_tool() == Some(info);
+        let tool = if is_shown { entry.tool().ok() } else { None };
+        fields.push((
+            info.id,
+            tool.and_then(|it| it.status(&model).for_scripts).unwrap_or(Json::Null),
+        ));
+    }
 
     if let Some(run) = model.run() {
         let player = run.player.borrow();
@@ -277,14 +285,6 @@ fn state(store: &Store) -> JsValue {
         ]);
     }
     object(fields)
-}
-
-fn experiment(shown: &ShownExperiment) -> Json {
-    Json::object(vec![
-        ("done", Json::Whole(shown.done)),
-        ("total", Json::Whole(shown.total)),
-        ("running", Json::Bool(shown.is_running)),
-    ])
 }
 
 /// The state of one side.

@@ -3,7 +3,6 @@
 use std::cell::RefCell;
 use std::rc::Rc;
 
-use splitbrain_import::history::read::HISTORY_BYTES_MAX;
 use wasm_bindgen::JsCast;
 use wasm_bindgen::JsValue;
 use wasm_bindgen::closure::Closure;
@@ -11,6 +10,7 @@ use web_sys::{Blob, Document, File, FileList, HtmlAnchorElement, HtmlInputElemen
 
 use crate::shell::store::Store;
 use crate::state::msg::Msg;
+use crate::state::msg::READ_BYTES_MAX;
 
 /// Shows a file chooser and opens the chosen file.
 pub fn pick(document: &Document, store: &Rc<Store>) -> Option<()> {
@@ -61,7 +61,7 @@ pub fn read(files: &FileList, store: &Rc<Store>) {
         });
         let blob: &Blob = file;
         // Read one byte more than the largest limit, that of histories, to detect a longer file.
-        if let Ok(start) = blob.slice_with_f64_and_f64(0.0, (HISTORY_BYTES_MAX + 1) as f64) {
+        if let Ok(start) = blob.slice_with_f64_and_f64(0.0, (READ_BYTES_MAX + 1) as f64) {
             let _ = start.array_buffer().then2(&done, &failed);
         }
         done.forget();

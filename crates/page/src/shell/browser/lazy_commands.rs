@@ -9,10 +9,8 @@ use web_sys::{Document, Element, HtmlElement, SvgElement};
 use yew::NodeRef;
 
 use crate::features::sharing::paper::paper;
-use crate::shell::browser::explorer::Explorer;
 use crate::shell::browser::window::{document, later};
-use crate::shell::browser::{boot, clipboard, files, history_judge, raster};
-use crate::shell::chunks::browser::RUN_CODE;
+use crate::shell::browser::{boot, clipboard, files, raster};
 use crate::shell::chunks::loaded_drawings;
 use crate::shell::store::Store;
 use crate::state::msg::{Cmd, Msg, PageCmd};
@@ -27,14 +25,14 @@ const PAPER: &str = "paper";
 pub const ALL: LazyCommands = LazyCommands { run, float, print };
 
 pub struct LazyCommands {
-    pub run: fn(&Rc<Store>, &Rc<Explorer>, Cmd),
+    pub run: fn(&Rc<Store>, Cmd),
     /// As [`crate::ui::platform::Platform::float`].
     pub float: fn(&NodeRef, Option<Point>) -> ReturnFocus,
     /// Prepares the printable version of the page.
     pub print: fn(&Store),
 }
 
-fn run(store: &Rc<Store>, explorer: &Rc<Explorer>, cmd: Cmd) {
+fn run(store: &Rc<Store>, cmd: Cmd) {
     let Some(document) = document() else { return };
     match cmd {
         Cmd::Copy { text, what } => clipboard::copy(store, &text, what),
@@ -58,11 +56,6 @@ fn run(store: &Rc<Store>, explorer: &Rc<Explorer>, cmd: Cmd) {
         Cmd::Page(PageCmd::KeepFocus) => keep_focus(document),
         Cmd::Page(PageCmd::FocusPicture) => later(0, move || focus_picture(&document)),
         Cmd::Wait(ms, then) => wait(store, ms, *then),
-        Cmd::Explore { request, next } => explorer.start(request, next),
-        Cmd::CheckHistory { request } => history_judge::judge(store, request),
-        Cmd::Code(command) => RUN_CODE.get().into_iter().for_each(|run| run(store, &command)),
-        Cmd::ExplorerPause(paused) => explorer.set_paused(paused),
-        Cmd::ExplorerStop => explorer.stop(),
         Cmd::ShowPayload { .. }
         | Cmd::ScrollToTop
         | Cmd::Page(PageCmd::ShowPace { .. })
@@ -73,7 +66,7 @@ fn run(store: &Rc<Store>, explorer: &Rc<Explorer>, cmd: Cmd) {
         | Cmd::ApplyTheme
         | Cmd::Remember { .. }
         | Cmd::Simulate
-        | Cmd::RunExperiment
+        | Cmd::Tool(_)
         | Cmd::DrawSeed
         | Cmd::Fetch { .. } => {}
     }

@@ -1,35 +1,27 @@
-//! The browser: the only layer that names web_sys, js_sys and wasm_bindgen.
+//! The browser: the page's only layer that names web_sys, js_sys and wasm_bindgen.
 //!
-//! It mounts `shell::app`. In a worker, the same program starts in `worker.rs`. Until it has
-//! arrived, `www/boot.js` shows `www/front-page.html` in its place.
+//! It mounts `shell::app`. Until the program has arrived, `www/boot.js` shows `www/front-page.html`
+//! in its place.
 
 pub(crate) mod animation;
 mod api;
-mod boot;
+pub mod boot;
 pub(crate) mod canvas;
 mod clipboard;
-pub(crate) mod code;
 mod dom_events;
-pub(crate) mod experiment_pool;
-pub(crate) mod experiment_worker;
-mod explorer;
-mod files;
+pub mod files;
 mod frames;
 mod history;
-mod history_judge;
 mod in_view;
 pub(crate) mod lazy_commands;
 mod location;
 mod platform;
 mod raster;
 mod script_listeners;
-mod spawn;
 mod storage;
 mod surface;
-mod time_slices;
 pub(crate) mod viewing_commands;
-mod window;
-pub(crate) mod worker;
+pub mod window;
 
 use std::rc::Rc;
 
@@ -52,16 +44,8 @@ use crate::state::options::{Options, Theme};
 use crate::state::settings::{SettingsMsg, System};
 use crate::ui::platform::{PlatformHandle, ROOT, Storage};
 
-/// Starts the page, or in a worker the explorer.
-pub fn start() {
-    match web_sys::window() {
-        Some(_) => mount(),
-        None => worker::serve(),
-    }
-}
-
 /// Puts the page into the document and opens what the address names.
-fn mount() {
+pub fn mount() {
     let (Some(window), Some(document)) = (web_sys::window(), document()) else { return };
     let options = Options::parse(&location::query_pairs());
     let lang = options.lang.or_else(remembered_lang).unwrap_or_else(|| device_lang(&window));

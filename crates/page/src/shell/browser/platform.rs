@@ -13,24 +13,23 @@ use web_sys::{
 };
 use yew::{Callback, NodeRef};
 
-use crate::shell::browser::explorer::Explorer;
 use crate::shell::browser::frames::Frames;
 use crate::shell::browser::in_view::InViewWatch;
 use crate::shell::browser::storage::WebStorage;
 use crate::shell::browser::window::document;
 use crate::shell::browser::{boot, location};
-use crate::shell::chunks::browser::{LAZY_COMMANDS, RUN_EXPERIMENT, VIEWING_COMMANDS};
-use crate::shell::store::{Store, StoreHandle};
+use crate::shell::chunks::browser::{LAZY_COMMANDS, VIEWING_COMMANDS};
+use crate::shell::store::{Store, StoreHandle, effect};
 use crate::state::model::{Model, Place};
 use crate::state::msg::Cmd;
 use crate::state::selection::Point;
+use crate::tool::toolbox;
 use crate::ui::platform::{EditorListener, Platform, ReturnFocus, Storage};
 use crate::ui::strings;
 
 pub struct Browser {
     store: Weak<Store>,
     pub frames: Rc<Frames>,
-    explorer: Rc<Explorer>,
     /// The payload in the address bar, to distinguish the page's own changes from navigation. The
     /// address bar lags behind it while the browser refuses updates.
     pub shown: RefCell<String>,
@@ -59,7 +58,6 @@ impl Browser {
         Rc::new(Browser {
             store: Rc::downgrade(&store.0),
             frames: Frames::new(&store.0),
-            explorer: Explorer::new(Rc::downgrade(&store.0)),
             shown: RefCell::new(location::payload()),
             shown_state: RefCell::new(location::entry_state()),
         })
@@ -149,9 +147,9 @@ impl Platform for Browser {
             }
             Cmd::ShowLink | Cmd::FollowEdit | Cmd::Simulate | Cmd::DrawSeed | Cmd::Fetch { .. } => {
             }
-            Cmd::RunExperiment => {
-                if let Some(run) = RUN_EXPERIMENT.get() {
-                    run(self.store.clone());
+            Cmd::Tool(_) => {
+                if let Some((effect, store)) = effect::of(&cmd).zip(self.store.upgrade()) {
+                    effect.run(&store);
                 }
             }
             cmd => {
@@ -159,7 +157,7 @@ impl Platform for Browser {
                 if let (Some(cmd), Some(store), Some(commands)) =
                     (left, self.store.upgrade(), LAZY_COMMANDS.get())
                 {
-                    (commands.run)(&store, &self.explorer, cmd);
+                    (commands.run)(&store, cmd);
                 }
             }
         }
@@ -291,9 +289,10 @@ fn apply_theme(model: &Model) {
     let _ = root.set_attribute("data-theme", theme);
     let _ = root.set_attribute("lang", lang);
     let run = if model.place == Place::Run { model.run() } else { None };
+    let of_tool = toolbox::shown(model).map_or_default(|tool| tool.status(model).title);
     let title = match model.place {
         Place::Gallery => strings::GALLERY.get(model.settings.lang),
-        Place::Experiment => model.experiments.shown.title.get(model.settings.lang),
+        Place::Tool(_) => of_tool.get(model.settings.lang),
         _ => run.map_or("", |run| run.scenario.story.title.get(model.settings.lang)),
     };
     let protocol = run.map_or("", |run| run.cluster.protocol.get(model.settings.lang));

@@ -48,6 +48,6 @@ mod tests {
     fn words_come_with_the_later_of_their_protocol_and_their_reader() {
         assert_eq!(fetched(VIEWING.file, &["raft"]), ["viewing", "raft_words"]);
         assert_eq!(fetched(FULL_PAGE.file, &["raft_stories"]), ["full_page", "raft_words"]);
-        assert_eq!(fetched(catalog::RAFT.file, &["explore"]), ["raft", "raft_words"]);
+        assert_eq!(fetched(catalog::RAFT.file, &["editing"]), ["raft", "raft_words"]);
     }
 }

@@ -1,8 +1,8 @@
 //! The chunks of the page: tables of functions in files that are fetched when they are first
 //! needed. Views get those that have loaded in their context.
 //!
-//! A visitor first downloads only what shows one run. Protocols, editing, dialogs and the model
-//! checker are chunks (see `splitbrain_base::chunk`). `tools/build/split.mjs` cuts them out of the
+//! A visitor first downloads only what shows one run. Protocols, editing, dialogs and the
+//! tools are chunks (see `splitbrain_base::chunk`). `tools/build/split.mjs` cuts them out of the
 //! WebAssembly file, and `tools/build/chunk-graph.mjs` derives which shared files each needs.
 //!
 //! After its first picture, a figure fetches `viewing`: its layout, links, narration and events for
@@ -20,13 +20,12 @@ use splitbrain_base::chunk;
 use splitbrain_base::chunk::{Chunk, File};
 use splitbrain_catalog as catalog;
 use splitbrain_catalog::own_scripts::MISTAKES;
-use splitbrain_check::search_job::{SearchReport, SearchRequest};
 use splitbrain_draw::figure::Drawings;
 use splitbrain_draw::spacetime::WindowRequest;
 use splitbrain_presentation::dyn_protocol::DynProtocol;
 use splitbrain_presentation::playback::deferred::{Analysis, Deferred, Examination, Inspection};
 use splitbrain_presentation::player::LocalizedText;
-use splitbrain_scenario::encoding::DecodedFile;
+use splitbrain_scenario::encoding::{DecodedFile, decode};
 use splitbrain_search::glossary::{anchor_of, definition, mentions};
 
 use crate::features::comparison::{self, side_rows};
@@ -38,25 +37,22 @@ use crate::features::{
     search, selection, story,
 };
 use crate::shell::app::{details, full_page, modal, panels, stage, timeline_tab};
+use crate::state::model::Place;
+
 #[cfg(all(browser, not(test)))]
 use crate::shell::browser::canvas::paint;
 use crate::shell::chunks::tables::{
-    Code, Editing, Experiment, Figure, FullPage, Grid, Lanes, Logs, Ring, Servers, Stripe, Text,
-    TraceImport, Viewing,
+    Editing, Figure, FullPage, Grid, Lanes, Logs, Ring, Stripe, Text, Viewing,
 };
 use crate::shell::store::{tasks, visits};
 use crate::shell::{host_events, input, keyboard};
-use crate::state::imported_file::TRACE_ADDRESS;
 use crate::state::model::Model;
 use crate::state::sharing::StartGif;
-use crate::tools::explorer;
-use crate::tools::explorer::engine::{self, Engine, ScenarioLinks};
-use crate::tools::{code, experiments, imported_history, imported_trace, servers};
+use crate::tool::toolbox;
 use crate::ui::context::RenderContext;
 use crate::ui::context::{
-    CodeViews, DrawGallery, DrawSide, EditingViews, EditorViews, ExperimentViews, FullPageViews,
-    GridViews, LaneViews, LoadedViews, LogViews, RingViews, SearchViews, TextViews, TraceViews,
-    ViewingViews,
+    DrawGallery, DrawSide, EditingViews, EditorViews, FullPageViews, GridViews, LaneViews,
+    LoadedViews, LogViews, RingViews, SearchViews, TextViews, ViewingViews,
 };
 use crate::ui::derived;
 use crate::ui::glossary::{Define, Glossary};
@@ -103,10 +99,7 @@ chunk! {
         key: keyboard::message_for,
         leaves_figure: keyboard::leaves_figure,
         check_provenance: features::playback::update::check_provenance,
-        host_events: |last, model| {
-            let is_test_waiting = open_test(model).is_some_and(|test| !(test.is_opening)(model));
-            host_events::since(last, model, is_test_waiting, loaded_drawings())
-        },
+        host_events: |last, model| host_events::since(last, model, loaded_drawings()),
     };
 
     /// Editing, import and export. A figure fetches it only when its reader edits.
@@ -137,8 +130,8 @@ chunk! {
             dialog: |ui, model, derived, link, loaded| {
                 modal::dialog(ui, model, derived, link, loaded, loaded_drawings())
             },
-            share: |&RenderContext { ui, model, run, link, loaded, .. }| {
-                let props = ShareProps::new(ui, model, run, link, loaded, loaded_drawings());
+            share: |&RenderContext { ui, model, run, link, .. }| {
+                let props = ShareProps::new(ui, model, run, link, loaded_drawings());
                 features::sharing::dialog::panel(props)
             },
             search_dialog: modal::search,
@@ -152,8 +145,6 @@ chunk! {
             check_badge: features::panels::checks::badge,
             tools: stage::tools,
             notes: story::note_list::note_list,
-            strip: pictures::strip,
-            verdicts: explorer::verdicts::below_script,
             exercise_draft: features::drafts::list::exercise_button,
             glossary: Glossary { mentions, anchor_of },
         },
@@ -183,15 +174,12 @@ chunk! {
         },
         editor: |model, msg| editor::update::update(model, msg.clone()),
         edits: |model, msg| edits::update::update(model, msg.clone(), diagrams()),
-        explorer: |model, msg| explorer::update::update(model, msg.clone()),
         export: |model, msg| {
-            let of_trace = TRACE_IMPORT.get().map(|chunk| chunk.export);
             let msg = msg.clone();
-            import_export::update(model, msg, current_link, of_trace, &GIF, loaded_drawings())
+            import_export::update(model, msg, current_link, &GIF, loaded_drawings())
         },
         faults: |model, msg| faults::update::update(model, msg.clone()),
         grid: |model, msg| grid::update::update(model, msg.clone()),
-        history: |model, msg| imported_history::open::update(model, msg.clone()),
         lanes: |model, msg| {
             lanes::update::update(model, msg.clone(), LANES.get().map(|it| it.next_break))
         },
@@ -208,7 +196,6 @@ chunk! {
         examination: Examination::ALL,
         chunk_needed_by: input::chunk_needed_by,
         lesson_chunk: catalog::lessons::lesson_chunk,
-        links: ScenarioLinks { read: import_export::scenario, write: import_export::link_to },
         run: input::run,
         scenario_file: host_events::scenario_file,
         fault: host_events::fault,
@@ -222,9 +209,7 @@ chunk! {
         },
         styles: styles!("pane", "sides"),
         inspection: Inspection::ALL,
-        refresh: |derived, model, run| {
-            derived::panels::refresh(derived, model, run, open_test(model).map(|it| it.fault_marks))
-        },
+        refresh: derived::panels::refresh,
         window: WindowRequest::answer,
     };
 
@@ -235,80 +220,6 @@ chunk! {
         timeline: pictures::timeline,
         refresh: derived::timeline::refresh,
         examination: Examination::ALL,
-    };
-
-    /// The model checker.
-    pub static EXPLORE: Engine = "explore" of Engine {
-        begin: engine::begin,
-        write_request: SearchRequest::text,
-        read_request: SearchRequest::parse,
-        write_report: SearchReport::text,
-        read_report: SearchReport::parse,
-    };
-
-    /// Tests of real programs.
-    pub static CODE: Code = "code" of Code {
-        views: CodeViews {
-            page: code::setup::page,
-            results: code::results::results,
-            toolbar: code::tools::toolbar,
-            menu: code::tools::menu,
-            stderr: code::stderr::stderr,
-            setup: code::faults_panel::faults_and_options,
-            share: code::share::section,
-        },
-        open_link: code::open::address,
-        open_file: code::open::program,
-        open_files: code::open::several_files,
-        update: code::update::update,
-        select: |model, msg| code::injection::select(model, msg.clone()),
-        inject: |model, msg| code::injection::inject(model, msg.clone()),
-        undo: |model| code::update::edit(model, code::runs::undo),
-        redo: |model| code::update::edit(model, code::runs::redo),
-        save: code::share::save,
-        link: code::share::link,
-        is_opening: code::state::is_opening,
-        fault_marks: code::diagram::fault_marks,
-    };
-
-    pub static EXPERIMENT: Experiment = "experiment" of Experiment {
-        views: ExperimentViews {
-            page: experiments::page::page,
-            way_back: experiments::way_back::way_back,
-        },
-        open_link: experiments::open::link,
-        update: |model, msg| {
-            let of_text = loaded(&TEXT).map(|chunk| chunk.experiment);
-            experiments::update::update(model, msg.clone(), of_text)
-        },
-    };
-
-    /// The keys that move among the user's own servers.
-    pub static SERVERS: Servers = "servers" of Servers {
-        page: |ui, model| servers::page::page(ui, model, styles!("ring", "servers")),
-        open_link: servers::open::link,
-        open_files: servers::open::files,
-        update: servers::update::update,
-        link: servers::state::link,
-        address: |model| servers::state::shown(model).map(|it| it.address().to_string()),
-        follow: servers::visit::follow,
-        is_unsaved: servers::visit::is_unsaved,
-    };
-
-    pub static TRACE_IMPORT: TraceImport = "trace_import" of TraceImport {
-        views: TraceViews {
-            panel: imported_trace::panel::panel,
-            events: imported_trace::events::events,
-        },
-        open_link: imported_trace::open::link,
-        file: imported_trace::open::file,
-        reopen: imported_trace::open::reopen,
-        open_source: imported_trace::open::source,
-        open_files: imported_trace::update::open_files,
-        update: |model, msg| imported_trace::update::update(model, msg.clone()),
-        link: imported_trace::open::payload,
-        export: imported_trace::export::export,
-        run: imported_trace::open::run,
     };
 
     /// Mermaid diagrams.
@@ -324,7 +235,7 @@ chunk! {
     };
 
     /// The decoder of files that are not UTF-8. Its library brings the tables of all encodings.
-    pub static DECODER: Decode = "decoder" of splitbrain_scenario::encoding::decode;
+    pub static DECODER: Decode = "decoder" of decode;
 
     /// The editor of text scenarios.
     pub static TEXT: Text = "text" of Text {
@@ -337,10 +248,9 @@ chunk! {
         load: features::text_scenario::open::for_reading,
         open_example: features::text_scenario::open::example,
         update: |model, msg| features::text_scenario::update::update(model, msg, diagrams()),
-        experiment: features::text_scenario::update::experiment,
     };
 
-    /// What judges and draws the operations of clients, of a run or an imported history.
+    /// What judges and draws the operations of clients, of a run or of a tool.
     pub static LANES: Lanes = "lanes" of Lanes {
         views: LaneViews {
             verdicts: lanes::verdicts::verdicts,
@@ -353,10 +263,6 @@ chunk! {
         figure_rows: splitbrain_draw::figure::player::rows::draw,
         refresh: derived::lanes::refresh,
         next_break: lanes::next_break::next_break,
-        history_page: imported_history::page::page,
-        open_history: imported_history::open::open,
-        reopen_history: imported_history::open::reopen,
-        check_history: splitbrain_import::history::view::worker::serve,
     };
 
     /// The grid of a large cluster, and the curve of how many of its nodes know.
@@ -447,8 +353,9 @@ pub const DEFERRED: Deferred<DynProtocol> = Deferred {
 };
 
 /// Any other chunk that tells of a run is used only with one of these.
-fn readers_of_words() -> [&'static File; 5] {
-    [VIEWING.file, FULL_PAGE.file, EDITING.file, EXPLORE.file, EXPERIMENT.file]
+fn readers_of_words() -> Vec<&'static File> {
+    let of_tools = toolbox::registered().map_or(&[][..], |toolbox| toolbox.readers_of_words);
+    [&[VIEWING.file, FULL_PAGE.file, EDITING.file], of_tools].concat()
 }
 
 /// Loads a chunk's file, and calls `done` with whether that worked.
@@ -467,33 +374,13 @@ pub fn editing() -> Result<&'static Editing, &'static File> {
     loaded(&VIEWING).and(loaded(&EDITING))
 }
 
-/// The functions for tests of real programs, while one is open.
-pub fn open_test(model: &Model) -> Option<&'static Code> {
-    if model.is_testing() { CODE.get() } else { None }
-}
-
 /// The payload of the link to what is open, or why no link can hold it.
 pub fn current_link(model: &Model) -> Result<String, LocalizedText> {
-    if let Some(link) = SERVERS.get().and_then(|chunk| (chunk.link)(model)) {
-        return Ok(link);
-    }
-    let trace = TRACE_IMPORT.get().zip(model.imported_trace.as_ref());
-    match (model.experiment(), open_test(model), trace) {
-        (Some(experiment), ..) => Ok(experiment.link.clone()),
-        (_, Some(test), _) => (test.link)(model),
-        (.., Some((chunk, trace))) => (chunk.link)(trace),
-        (None, None, None) => import_export::scenario_link(model),
-    }
-}
-
-/// The payload for the address bar, if the link to what is open would put a user's file there, and
-/// with it into the browser's history.
-pub fn address_of_import(model: &Model) -> Option<String> {
-    if let Some(address) = SERVERS.get().and_then(|chunk| (chunk.address)(model)) {
-        return Some(address);
-    }
-    let trace = model.imported_trace.as_ref()?;
-    (!trace.is_in_address && model.experiment().is_none()).then(|| TRACE_ADDRESS.to_string())
+    let of_tool = toolbox::shown(model).and_then(|tool| tool.link(model));
+    of_tool.unwrap_or_else(|| match model.place {
+        Place::Tool(tool) => Ok(tool.id.to_string()),
+        _ => import_export::scenario_link(model),
+    })
 }
 
 /// The chunk to load before a link can be run; `None` if all it needs is loaded.
@@ -512,11 +399,6 @@ pub fn loaded_views() -> LoadedViews {
         lanes: LANES.get().map(|chunk| &chunk.views),
         logs: LOGS.get().map(|chunk| &chunk.views),
         timeline: FIGURE.get().map(|chunk| chunk.timeline),
-        imported_trace: TRACE_IMPORT.get().map(|chunk| &chunk.views),
-        imported_history: LANES.get().map(|chunk| &chunk.history_page),
-        experiments: EXPERIMENT.get().map(|chunk| &chunk.views),
-        code: CODE.get().map(|chunk| &chunk.views),
-        servers: SERVERS.get().map(|chunk| chunk.page),
         diagram: MERMAID.get().map(|chunk| chunk.view),
         start: START.get().map(|(view, _)| view),
         gallery: GALLERY.get().map(|(view, _)| view),

@@ -3,43 +3,37 @@
 use splitbrain_base::chunk::File;
 use splitbrain_draw::figure::{CellsAt, DrawDiagram, DrawPart, DrawRing, LanesAt};
 use splitbrain_draw::grid::figure::GridDrawings;
+use splitbrain_draw::spacetime::WindowRequest;
 use splitbrain_draw::spacetime::aim::Target;
-use splitbrain_draw::spacetime::{FaultMark, WindowRequest};
-use splitbrain_import::trace::read::Source;
 use splitbrain_narration::story::explanation::Explain;
 use splitbrain_presentation::dyn_protocol::DynProtocol;
 use splitbrain_presentation::events::diagram::content::Content;
 use splitbrain_presentation::playback::deferred::{Analysis, Examination, Inspection};
-use splitbrain_presentation::player::{LocalizedText, Picture, Player};
+use splitbrain_presentation::player::{Picture, Player};
 use splitbrain_scenario::scenario::Scenario;
 
 use crate::features::diagram::functions::DiagramFunctions;
 use crate::features::lanes::next_break::NextBreak;
-use crate::features::sharing::exports::ExportTrace;
 use crate::features::sharing::import_export::WriteLink;
 use crate::shell::host_events::{HostEvent, HostSnapshot};
 use crate::shell::keyboard::Press;
 use crate::shell::store::Store;
-use crate::shell::store::imports::Reopen;
 use crate::shell::store::tasks::TaskFunctions;
 use crate::state::drafts::DraftMsg;
-use crate::state::imported_file::ImportedFile;
 use crate::state::model::{Dialog, Model, Run};
-use crate::state::msg::{Cmd, Msg, NamedFile, Opaque, Outcome};
+use crate::state::msg::{Cmd, Msg, NamedFile, Outcome};
 use crate::state::text_scenario::TextMsg;
 use crate::state::{
-    comparison, editor, edits, experiments, explorer, faults, grid, imported_history,
-    imported_trace, lanes, panels, playback, ring, selection, sharing, story,
+    comparison, editor, edits, faults, grid, lanes, panels, playback, ring, selection, sharing,
+    story,
 };
-use crate::tools::explorer::engine::ScenarioLinks;
-use crate::tools::imported_history::open as history;
+use crate::tool::toolbox::Replay;
 use crate::ui::context::DrawDiagramView;
 use crate::ui::context::{
-    CodeViews, DrawBesideNodes, DrawPage, DrawSide, EditingViews, ExperimentViews, FullPageViews,
-    GridViews, LaneViews, LogViews, TextViews, TraceViews, ViewingViews,
+    DrawBesideNodes, DrawSide, EditingViews, FullPageViews, GridViews, LaneViews, LogViews,
+    TextViews, ViewingViews,
 };
 use crate::ui::derived::{self, DerivedState};
-use crate::ui::platform::Platform;
 
 type Update<M> = fn(&mut Model, M) -> Vec<Cmd>;
 /// An update that clones its message itself, which keeps that code out of the first download.
@@ -47,9 +41,7 @@ type Route<M> = fn(&mut Model, &M) -> Vec<Cmd>;
 type Action = fn(&mut Model) -> Vec<Cmd>;
 /// Brings derived data up to date with a run.
 type Refresh<T> = fn(&mut T, &Model, &Run);
-type RunLink = fn(&str) -> Result<imported_trace::Replay, String>;
-/// Checks an imported history, given the request, a clock in ms, and a function that sends replies.
-type CheckHistory = fn(String, &dyn Fn() -> u64, &dyn Fn(&str)) -> Option<()>;
+type RunLink = fn(&str) -> Result<Replay, String>;
 
 pub type OpenIntactLink = fn(&mut Model, &str) -> Option<Outcome>;
 
@@ -90,11 +82,9 @@ pub struct Editing {
     pub present: Action,
     pub editor: Route<editor::EditorMsg>,
     pub edits: fn(&mut Model, &edits::EditMsg) -> Outcome,
-    pub explorer: Route<explorer::ExplorerMsg>,
     pub export: fn(&mut Model, &sharing::ExportMsg) -> Outcome,
     pub faults: Route<faults::FaultMsg>,
     pub grid: Route<grid::GridMsg>,
-    pub history: Route<imported_history::HistoryMsg>,
     pub lanes: Route<lanes::LaneMsg>,
     pub panels: Route<panels::PanelMsg>,
     pub ring: Route<ring::RingMsg>,
@@ -107,7 +97,6 @@ pub struct Editing {
     pub examination: Examination<DynProtocol>,
     pub chunk_needed_by: fn(&str) -> Option<&'static File>,
     pub lesson_chunk: fn(&Scenario) -> Option<&'static File>,
-    pub links: ScenarioLinks,
     pub run: RunLink,
     pub scenario_file: fn(&Model) -> Result<String, String>,
     pub fault: fn(&Model, &str) -> Result<Msg, String>,
@@ -136,52 +125,6 @@ pub struct Figure {
     pub examination: Examination<DynProtocol>,
 }
 
-pub struct Code {
-    pub views: CodeViews,
-    pub open_link: fn(&mut Model, &str, bool) -> Vec<Cmd>,
-    pub open_file: fn(&mut Model, &str, &[u8]) -> Vec<Cmd>,
-    pub open_files: Update<Vec<NamedFile>>,
-    pub update: fn(&mut Model, &Opaque) -> Vec<Cmd>,
-    pub select: Route<selection::SelectionMsg>,
-    pub inject: Route<faults::FaultMsg>,
-    pub undo: Action,
-    pub redo: Action,
-    pub save: Action,
-    pub link: WriteLink,
-    pub is_opening: fn(&Model) -> bool,
-    pub fault_marks: fn(&Model) -> Vec<FaultMark>,
-}
-
-pub struct Experiment {
-    pub views: ExperimentViews,
-    pub open_link: fn(&mut Model, &str) -> Outcome,
-    pub update: fn(&mut Model, &experiments::ExperimentMsg) -> Outcome,
-}
-
-pub struct Servers {
-    pub page: DrawPage,
-    pub open_link: fn(&mut Model, &str, bool) -> Vec<Cmd>,
-    pub open_files: fn(&mut Model, &[history::File]) -> Vec<Cmd>,
-    pub update: fn(&mut Model, &Opaque) -> Vec<Cmd>,
-    pub link: fn(&Model) -> Option<String>,
-    pub address: fn(&Model) -> Option<String>,
-    pub follow: fn(&mut Model, &dyn Platform) -> Option<Msg>,
-    pub is_unsaved: fn(&Model) -> bool,
-}
-
-pub struct TraceImport {
-    pub views: TraceViews,
-    pub open_link: fn(&mut Model, &str, bool) -> Vec<Cmd>,
-    pub file: fn(&imported_trace::ImportedTrace) -> ImportedFile,
-    pub reopen: Reopen,
-    pub open_source: Update<Source>,
-    pub open_files: fn(&mut Model, &[history::File]) -> Vec<Cmd>,
-    pub update: Route<imported_trace::ImportedTraceMsg>,
-    pub link: fn(&imported_trace::ImportedTrace) -> Result<String, LocalizedText>,
-    pub export: ExportTrace,
-    pub run: RunLink,
-}
-
 pub struct Text {
     pub styles: &'static str,
     pub views: TextViews,
@@ -190,7 +133,6 @@ pub struct Text {
     pub load: fn(&mut Model, &str) -> Outcome,
     pub open_example: fn(&mut Model, &str) -> Outcome,
     pub update: fn(&mut Model, &TextMsg) -> Outcome,
-    pub experiment: experiments::RepeatText,
 }
 
 pub struct Mermaid {
@@ -207,10 +149,6 @@ pub struct Lanes {
     pub figure_rows: DrawPart,
     pub refresh: Refresh<derived::lanes::LaneState>,
     pub next_break: NextBreak,
-    pub history_page: DrawPage,
-    pub open_history: fn(&mut Model, &[history::File]) -> Vec<Cmd>,
-    pub reopen_history: Reopen,
-    pub check_history: CheckHistory,
 }
 
 pub struct Ring {

@@ -1,4 +1,8 @@
 //! The whole page with its store and its views, on a platform with only storage and history.
+//! The tests of the page and of the tools use it.
+
+pub mod document;
+pub mod model;
 
 use std::any::Any;
 use std::cell::{Cell, Ref, RefCell};
@@ -7,7 +11,6 @@ use std::pin::pin;
 use std::rc::{Rc, Weak};
 use std::task::{Context, Poll, Waker};
 
-use splitbrain_check::search_job::SearchRequest;
 use splitbrain_draw::surface::{Local, Surface, SurfaceHandle};
 use splitbrain_presentation::player::InFlightMessage;
 use splitbrain_render::display::query_pairs;
@@ -16,16 +19,15 @@ use splitbrain_scenario::scenario::Scenario;
 use splitbrain_sim::time::Time;
 use yew::prelude::*;
 
-use super::document::Document;
-use super::{fresh, run};
+use self::document::Document;
+use self::model::{fresh, run};
 use crate::features::edits::apply::{Edit, apply_edit};
 use crate::features::gallery::stored_progress;
 use crate::shell::app::{callbacks, derive, frame};
-use crate::shell::chunks::{EDITING, loaded_views};
+use crate::shell::chunks::loaded_views;
 use crate::shell::keyboard::{Focus, Modifier, Press, message_for};
 use crate::shell::store::visits::Host;
 use crate::shell::store::{Store, StoreHandle, visits};
-use crate::state::explorer::ExplorerMsg;
 use crate::state::model::{Model, Run};
 use crate::state::msg::{Cmd, Msg};
 use crate::state::options::Options;
@@ -33,7 +35,6 @@ use crate::state::panels::{PanelMsg, Tab};
 use crate::state::playback::PlaybackMsg;
 use crate::state::selection::{Point, SelectionMsg, Tool};
 use crate::state::settings::SettingsMsg;
-use crate::tools::explorer::engine;
 use crate::ui::context::{DrawingCallbacks, UiContext};
 use crate::ui::derived::DerivedState;
 use crate::ui::platform::{EditorListener, Platform, PlatformHandle, ReturnFocus, Storage};
@@ -179,19 +180,6 @@ impl Page {
         self.document()
     }
 
-    /// Does a worker's job, for each round of the model check that has begun.
-    pub fn finish_check(&self) {
-        let links = &EDITING.get().expect("the chunk").links;
-        while let Some(request) = self.platform.search.take() {
-            let mut work = engine::begin((*request).clone(), links);
-            let mut report = work(&|| 0.0, 1.0);
-            while !report.outcome.is_over() {
-                report = work(&|| 0.0, 1.0);
-            }
-            self.send(ExplorerMsg::Reported { report: Rc::new(report) });
-        }
-    }
-
     /// Takes a tool in hand, which a second pick would put away.
     pub fn pick(&self, tool: Tool) {
         if self.model().selection.tool != tool {
@@ -324,7 +312,8 @@ pub struct Headless {
     history: RefCell<Vec<(String, String)>>,
     at: Cell<usize>,
     timers: RefCell<Vec<Msg>>,
-    search: Cell<Option<Rc<SearchRequest>>>,
+    /// The commands with the tools' effects, which a test may carry out.
+    pub effects: RefCell<Vec<Cmd>>,
     /// The address of the documentation, if it is published with the page.
     pub docs: Cell<Option<&'static str>>,
     /// The address of the source code, if the build was given it.
@@ -379,7 +368,7 @@ impl Platform for Headless {
                 self.profile.set(key, &(self.profile.get(key).unwrap_or_default() + &value));
             }
             Cmd::Wait(_, then) => self.timers.borrow_mut().push(*then),
-            Cmd::Explore { request, .. } => self.search.set(Some(request)),
+            Cmd::Tool(_) => self.effects.borrow_mut().push(cmd),
             // As a browser without the Clipboard API does, it answers during the command.
             Cmd::Copy { what, .. } => {
                 let store = self.store.borrow().upgrade().expect("the store");

@@ -1,4 +1,4 @@
-//! Keeps the imported trace or history of each entry of the browser's history, for Back and for a
+//! Keeps the file that a tool has open in each entry of the browser's history, for Back and for a
 //! reload. A file may hold passwords, so it is kept in the tab's own storage, and is neither a
 //! draft nor a part of the address.
 
@@ -9,8 +9,8 @@ use crate::features::open::fail;
 use crate::features::search;
 use crate::shell::store::visits::{Host, entry_id, own_entry_id};
 use crate::state::imported_file::ImportedFile;
-use crate::state::model::{Model, Place};
 use crate::state::msg::Cmd;
+use crate::tool::{Input, toolbox};
 use crate::ui::platform::Storage;
 
 const PREFIX: &str = "import.";
@@ -21,9 +21,6 @@ const EARLIER_BYTES_MAX: usize = 64 << 20;
 
 /// Files by the id of their entry, the latest last. Back also finds those that the storage refused.
 pub type Imports = Vec<(u64, ImportedFile)>;
-
-/// Opens a file that its tab has kept. `None` if it is damaged.
-pub type Reopen = fn(&mut Model, ImportedFile) -> Option<Vec<Cmd>>;
 
 /// Keeps the open file, if it or its settings have changed.
 pub fn follow(store: &impl Host) {
@@ -41,19 +38,18 @@ pub fn follow(store: &impl Host) {
     }
 }
 
-/// Whether the open file is gone with this tab's memory, or was pasted and is gone with the tab.
+/// Whether the open file is gone with this tab's memory.
 pub fn is_at_risk(store: &impl Host) -> bool {
     let Some(platform) = store.platform() else { return false };
     let is_stored = |id| platform.session_storage().keys().contains(&key(id, "content"));
-    let history = store.model().borrow().imported_history.clone();
-    history.is_some_and(|page| page.borrow().is_pasted())
-        || open_file(store).is_some() && !entry_id(&*platform).is_some_and(is_stored)
+    open_file(store).is_some() && !entry_id(&*platform).is_some_and(is_stored)
 }
 
 /// Reopens the file of the entry that the browser has moved to. `None` if the entry has none, or if
 /// the code that reads it has yet to load.
 pub fn resume(store: &impl Host, payload: &str) -> Option<Vec<Cmd>> {
-    let reopen = store.reopen_at(payload.trim_start_matches('#'))?;
+    let entry = toolbox::named(payload.trim_start_matches('#')).filter(|it| it.info.keeps_file)?;
+    let tool = entry.tool().ok()?;
     let platform = store.platform()?;
     let id = entry_id(&*platform)?;
 
@@ -66,7 +62,7 @@ pub fn resume(store: &impl Host, payload: &str) -> Option<Vec<Cmd>> {
     search::update::leave(model);
     let cmds = file.and_then(|file| {
         remember(imports, id, file.clone());
-        reopen(model, file)
+        tool.open(model, Input::Kept(file)).ok()
     });
     Some(cmds.unwrap_or_else(|| fail(model, problems::file_not_here(), None, "")))
 }
@@ -79,14 +75,7 @@ fn open_file(store: &impl Host) -> Option<ImportedFile> {
     if model.notices.awaits_download() || model.notices.problem.is_some() || model.options.embed {
         return None;
     }
-    match model.place {
-        Place::History => model.imported_history.as_ref()?.borrow().file(),
-        Place::Run => {
-            let trace = model.imported_trace.as_ref().filter(|trace| !trace.is_in_address)?;
-            store.file_of(trace)
-        }
-        _ => None,
-    }
+    toolbox::shown(&model)?.status(&model).file
 }
 
 /// Makes the file the latest, and returns the one that its entry had.

@@ -3,6 +3,7 @@
 //! of it; the browser and its script interface talk to it.
 
 mod draw_queue;
+pub mod effect;
 pub(crate) mod imports;
 mod rest;
 pub(crate) mod tasks;
@@ -13,19 +14,16 @@ use std::rc::{Rc, Weak};
 
 use splitbrain_base::chunk::File;
 use splitbrain_draw::surface::SurfaceHandle;
-use splitbrain_renderer::destination::HISTORY;
 use splitbrain_sim::time::Time;
 use yew::{Callback, Html};
 
 use crate::features::diagram::functions::Diagrams;
 use crate::features::{notices, playback};
 use crate::shell::chunks::wanted::{chunks_ahead, missing_chunks};
-use crate::shell::chunks::{LANES, SERVERS, TRACE_IMPORT, VIEWING, diagrams, fetch};
+use crate::shell::chunks::{VIEWING, diagrams, fetch};
 use crate::shell::router;
 use crate::shell::store::tasks::Tasks;
 use crate::state::edits::EditMsg;
-use crate::state::imported_file::{ImportedFile, TRACE_ADDRESS};
-use crate::state::imported_trace::ImportedTrace;
 use crate::state::model::{Model, Run, SharedPlayer};
 use crate::state::msg::{Cmd, Msg};
 use crate::state::notices::NoticeMsg;
@@ -359,23 +357,7 @@ impl visits::Host for Store {
         Store::update(self, msg)
     }
 
-    fn file_of(&self, trace: &ImportedTrace) -> Option<ImportedFile> {
-        Some((TRACE_IMPORT.get()?.file)(trace))
-    }
-
     fn diagrams(&self) -> Diagrams {
         diagrams()
-    }
-
-    fn has_unsaved_form(&self) -> bool {
-        SERVERS.get().is_some_and(|servers| (servers.is_unsaved)(&self.model()))
-    }
-
-    fn reopen_at(&self, address: &str) -> Option<imports::Reopen> {
-        match address {
-            TRACE_ADDRESS => Some(TRACE_IMPORT.get()?.reopen),
-            HISTORY => Some(LANES.get()?.reopen_history),
-            _ => None,
-        }
     }
 }

@@ -11,7 +11,7 @@ use yew::Html;
 
 use crate::features::playback::update::check_provenance;
 use crate::features::story::narrator;
-use crate::shell::chunks::{EDITING, SERVERS, address_of_import};
+use crate::shell::chunks::EDITING;
 use crate::shell::store::Store;
 use crate::shell::store::draw_queue::{self, DrawQueue};
 use crate::shell::store::rest::Rest;
@@ -20,6 +20,7 @@ use crate::state::model::Place;
 use crate::state::msg::{Cmd, Msg};
 use crate::state::options::Layer;
 use crate::state::playback::PlaybackMsg;
+use crate::tool::toolbox;
 
 /// The time budget of one task. Further work is left to the next.
 const TASK_MS: f64 = 3.0;
@@ -130,7 +131,7 @@ fn apply(store: &Store, msg: Msg) {
 /// Applies a message. The program is gone after a panic, so the platform gets the link from before
 /// an edit ahead of that edit.
 fn update_with_fallback(store: &Store, msg: Msg) -> Vec<Cmd> {
-    if matches!(msg, Msg::Playback(_) | Msg::Code(_)) {
+    if matches!(msg, Msg::Playback(_) | Msg::Tool { .. }) {
         return update(store, msg);
     }
     let Some(platform) = store.platform() else { return update(store, msg) };
@@ -254,10 +255,13 @@ fn narrate(store: &Store) -> bool {
 
 /// The message that the page owes itself before it is drawn.
 fn due_message(store: &Store) -> Option<Msg> {
-    let of_servers = || (SERVERS.get()?.follow)(&mut store.model.borrow_mut(), &*store.platform()?);
+    let of_tool = || {
+        let model = &mut *store.model.borrow_mut();
+        toolbox::shown(model)?.follow(model, &*store.platform()?)
+    };
     let editing = EDITING.get()?;
     let of_run = || (editing.due_message)(&mut store.model.borrow_mut());
-    (editing.visits.follow)(store).or_else(of_servers).or_else(of_run)
+    (editing.visits.follow)(store).or_else(of_tool).or_else(of_run)
 }
 
 fn begin_rest(store: &Store) {
@@ -308,7 +312,9 @@ fn show_link(store: &Store) {
         Some(Err(_)) if store.model().has_draft_for_address() => DRAFT_ADDRESS.to_string(),
         _ => String::new(),
     };
-    let payload = address_of_import(&store.model()).unwrap_or_else(link);
+    let of_tool =
+        toolbox::shown(&store.model()).and_then(|tool| tool.status(&store.model()).address);
+    let payload = of_tool.unwrap_or_else(link);
     store.run(Cmd::ShowPayload { payload, push: false });
 }
 

@@ -15,14 +15,13 @@ use crate::features::drafts::storage::Work;
 use crate::features::drafts::unsaved::is_users_unsaved;
 use crate::features::drafts::visit::Visit;
 use crate::features::drafts::{earlier, steps, storage, update::work_of};
-use crate::shell::store::imports::{self, Imports, Reopen};
+use crate::shell::store::imports::{self, Imports};
 use crate::state::drafts::{DRAFT_ADDRESS, DraftMsg, Item, LeftRun, Reason};
 use crate::state::edits::EditMsg;
-use crate::state::imported_file::ImportedFile;
-use crate::state::imported_trace::ImportedTrace;
 use crate::state::model::{Model, Place, Run};
 use crate::state::msg::{Cmd, Msg};
 use crate::state::text_scenario::TextMsg;
+use crate::tool::toolbox;
 use crate::ui::context::Link;
 use crate::ui::platform::{Platform, PlatformHandle};
 
@@ -36,12 +35,7 @@ pub trait Host {
     fn platform(&self) -> Option<PlatformHandle>;
     fn link(&self) -> Option<Link>;
     fn update(&self, msg: Msg) -> Vec<Cmd>;
-    fn file_of(&self, trace: &ImportedTrace) -> Option<ImportedFile>;
     fn diagrams(&self) -> Diagrams;
-    /// Whether the storage has refused what the user has entered into a tool's form.
-    fn has_unsaved_form(&self) -> bool;
-    /// The function that reopens the file at this address, once its chunk has loaded.
-    fn reopen_at(&self, address: &str) -> Option<Reopen>;
 }
 
 #[derive(Default)]
@@ -116,7 +110,7 @@ pub fn is_work_at_risk(store: &impl Host) -> bool {
     let mut all = present.iter().chain(visits.left.iter().map(|(_, visit)| visit));
     all.any(|visit| visit.is_at_risk(&model.options))
         || imports::is_at_risk(store)
-        || store.has_unsaved_form()
+        || toolbox::loaded().any(|tool| tool.status(&model).is_unsaved)
 }
 
 /// Offers the storage what it has refused, because the user may have made room since.

@@ -31,10 +31,7 @@ fn a_run_has_the_same_controls_whether_or_not_it_waits_at_notes() {
             let page = Page::visit(&format!("?ui={ui}#{name}"));
             assert_eq!(page.model().story.waits_at_notes, ui == "story");
             page.press("PageDown");
-            assert_eq!(
-                page.document().texts("header .modes button"),
-                ["Run", "Write", "Experiments"]
-            );
+            assert_eq!(page.document().texts("header .modes button"), ["Run", "Write"]);
             controls(&page)
         });
         assert_eq!(waiting, playing, "{name}");

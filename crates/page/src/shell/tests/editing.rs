@@ -1,8 +1,5 @@
 //! Requests, the empty stage, problems in front of dialogs, and changes of the ring.
 
-use std::rc::Rc;
-
-use splitbrain_check::search_job::{Outcome, SearchReport};
 use splitbrain_scenario::scenario::TimedRequest;
 use splitbrain_sim::fault::Fault;
 use splitbrain_sim::protocol::NodeId;
@@ -12,10 +9,9 @@ use splitbrain_sim::time::Time;
 use super::{opened, press, run, seek, update};
 use crate::shell::keyboard::{self, Focus, Modifier, Press};
 use crate::state::edits::EditMsg;
-use crate::state::explorer::{Draft, ExplorerMsg, ROUNDS};
 use crate::state::faults::FaultMsg;
 use crate::state::model::{Dialog, Model};
-use crate::state::msg::{Cmd, Msg};
+use crate::state::msg::Msg;
 use crate::state::ring::{RingMsg, Slider};
 
 fn word(text: &str) -> RequestText {
@@ -132,29 +128,4 @@ fn whoever_joins_is_drawn_with_all_others() {
     assert_eq!(ring(&model).0, [0, 1, 2, 3, 4]);
     update(&mut model, Msg::Ring(RingMsg::NodeAdded));
     assert_eq!(ring(&model).0, [0, 1, 2, 3, 4, 5]);
-}
-
-#[test]
-fn a_search_allows_more_faults_until_it_finds_something() {
-    let mut model = opened("commit.transfer");
-    let draft = Draft::default().round(0).expect("a first round");
-    let mut cmds =
-        update(&mut model, Msg::Explorer(ExplorerMsg::Started { draft: Box::new(draft) }));
-    let report = |outcome| ExplorerMsg::Reported {
-        report: Rc::new(SearchReport { outcome, ..SearchReport::default() }),
-    };
-    let mut announced = None;
-    for round in ROUNDS {
-        let [Cmd::Explore { request, next }] = &cmds[..] else { panic!("{round}: {cmds:?}") };
-        assert_eq!(Ok(request.budget), round.parse());
-        assert!(announced.is_none_or(|next| next == *request), "it may begin ahead of its turn");
-        announced = next.clone();
-        cmds = update(&mut model, Msg::Explorer(report(Outcome::Exhausted)));
-    }
-    assert_eq!(announced, None);
-    assert!(cmds.is_empty(), "after the last round it is over");
-    // A person's own bounds are kept.
-    let started = ExplorerMsg::Started { draft: Box::default() };
-    update(&mut model, Msg::Explorer(started));
-    assert!(update(&mut model, Msg::Explorer(report(Outcome::Exhausted))).is_empty());
 }

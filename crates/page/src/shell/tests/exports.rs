@@ -58,12 +58,4 @@ mod thorough {
         let why = page.model().notices.problem.clone().expect("a refusal").text.en;
         assert!(why.contains("250 MB") && why.contains("splitbrain export itf '"), "{why}");
     }
-
-    #[test]
-    fn a_trace_is_exported_beyond_the_window_that_the_page_shows() {
-        let log: String = (1..=20_010).map(|count| format!("x\na {{\"a\":{count}}}\n")).collect();
-        let page = page_with("long.log", &log);
-        assert_eq!(page.run().events, 20_000);
-        assert_eq!(exported(&page, Format::Events).lines().count(), 20_011);
-    }
 }

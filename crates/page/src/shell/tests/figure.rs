@@ -209,7 +209,7 @@ fn a_note_is_gone_once_a_later_step_may_have_made_it_false() {
 
 /// The details of the events `caption` since the snapshot.
 fn captions(snapshot: &mut HostSnapshot, model: &Model) -> Vec<Json> {
-    let events = host_events::since(snapshot, model, false, Drawings::ALL).into_iter();
+    let events = host_events::since(snapshot, model, Drawings::ALL).into_iter();
     events.filter(|(name, _)| *name == "caption").map(|(_, detail)| detail).collect()
 }
 

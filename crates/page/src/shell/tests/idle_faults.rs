@@ -10,9 +10,7 @@ use super::clicks::notes;
 use super::headless::Page;
 use super::text_scenario::{text, type_text};
 use crate::state::edits::EditMsg;
-use crate::state::experiments::ExperimentMsg;
 use crate::state::faults::FaultMsg;
-use crate::state::model::Place;
 use crate::state::selection::{FaultMenu, SelectionMsg, Tool};
 use crate::state::text_scenario::TextMsg;
 
@@ -150,12 +148,8 @@ fn a_restart_stays_behind_the_crash_that_is_aimed_again() {
 }
 
 #[test]
-fn its_printed_text_suits_other_seeds_and_no_experiment_repeats_it() {
+fn its_printed_text_suits_other_seeds() {
     let page = crashed_before_commit();
-    page.send(ExperimentMsg::Entered);
-    assert!(problem(&page).contains("can’t repeat the crash before sending"), "{}", problem(&page));
-    assert_eq!(page.model().place, Place::Run);
-
     page.send(TextMsg::Shown);
     let printed = text(&page);
     for seed in 2..=4 {

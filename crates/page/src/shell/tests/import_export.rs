@@ -3,7 +3,7 @@
 use splitbrain_sim::time::Time;
 
 use crate::shell::tests::{fresh, opened, run, story, update};
-use crate::state::model::{Model, Place};
+use crate::state::model::Model;
 use crate::state::msg::{Cmd, Msg};
 use crate::state::options::Options;
 use crate::state::playback::PlaybackMsg;
@@ -38,7 +38,6 @@ fn a_file_opens_by_its_content_whatever_its_name_and_encoding() {
         assert_eq!(run(&dropped(text)).scenario.base, Some("paxos.duel"));
     }
     assert!(run(&dropped("// Empty.\r\nnode A { }\r\n")).script().is_some());
-    assert_eq!(dropped("0 :invoke :read nil\r\n0 :ok :read 1\r\n").place, Place::History);
 }
 
 #[test]

@@ -8,7 +8,6 @@ mod commitment;
 mod controls;
 mod course;
 mod diagram;
-mod document;
 mod draft_steps;
 mod drafts;
 mod earlier_runs;
@@ -18,20 +17,15 @@ mod explanations;
 mod exports;
 mod fault_list;
 mod figure;
-mod foreign;
 mod frame;
 mod front_page;
-mod headless;
 mod idle_faults;
 mod import_export;
-mod imported_files;
-mod inputs;
 mod kept_text;
 mod kept_work;
 mod long_runs;
 mod lookahead;
 mod menus;
-mod model_check;
 mod notes;
 mod own_scenarios;
 mod partitions;
@@ -40,7 +34,6 @@ mod ring;
 mod sandboxes;
 mod scenes;
 mod script;
-mod servers;
 mod share_preview;
 mod sharing;
 mod sides;
@@ -66,60 +59,24 @@ use splitbrain_sim::protocol::NodeId;
 use splitbrain_sim::time::Time;
 
 use crate::features::playback;
+use crate::shell::headless::model::{fresh, opened, press, run, seek, update};
+use crate::shell::headless::{self, document};
 use crate::shell::keyboard::{self, Focus, Modifier, Press};
-use crate::shell::router;
 use crate::state::edits::EditMsg;
 use crate::state::faults::FaultMsg;
 use crate::state::model::{Dialog, Model, Place, Run};
 use crate::state::msg::{Cmd, Msg, PageCmd};
-use crate::state::options::{Options, Start, Theme};
+use crate::state::options::{Options, Start};
 use crate::state::panels::PanelMsg;
 use crate::state::playback::{PlaybackMsg, SPEED_NORMAL};
 use crate::state::search::SearchMsg;
 use crate::state::selection::{Selection, SelectionMsg, Tool};
-use crate::state::settings::{Layout, SettingsMsg, System};
+use crate::state::settings::{Layout, SettingsMsg};
 use crate::state::story::{PaceChoice, ReadingPace, StoryMsg};
 
 const P1: NodeId = NodeId(0);
 const WAITING: StoryMsg = StoryMsg::PacePicked { pace: PaceChoice::Reading(ReadingPace::Usual) };
 const PLAYING_THROUGH: StoryMsg = StoryMsg::PacePicked { pace: PaceChoice::Speed(SPEED_NORMAL) };
-
-fn fresh(options: Options) -> Model {
-    Model::new(options, Lang::En, Theme::Auto, System::default())
-}
-
-fn opened(payload: &str) -> Model {
-    let mut model = fresh(Options::default());
-    update(&mut model, Msg::LinkArrived { payload: payload.to_string() });
-    assert_eq!(model.notices.problem, None);
-    model
-}
-
-/// Applies a message as the page does once all of its chunks have loaded.
-fn update(model: &mut Model, msg: Msg) -> Vec<Cmd> {
-    let generation = model.generation;
-    let cmds = router::update(model, msg);
-    if model.is_time_sliced() && model.generation != generation {
-        // The store does so in a task of its own.
-        model.runs.iter().for_each(|run| _ = run.player.borrow_mut().advance(u32::MAX));
-        playback::update::follow_simulation(model);
-    }
-    cmds
-}
-
-fn run(model: &Model) -> &Run {
-    model.run().expect("a run is open")
-}
-
-fn press(model: &mut Model, key: &str) -> Vec<Cmd> {
-    let press =
-        Press { key: key.to_string(), shift: false, modifier: Modifier::None, on: Focus::Page };
-    keyboard::message_for(model, &press).map_or_else(Vec::new, |msg| update(model, msg))
-}
-
-fn seek(model: &mut Model, ms: u64) {
-    update(model, Msg::Playback(PlaybackMsg::SoughtTo { time: Time::from_ms(ms) }));
-}
 
 fn status(model: &Model, node: NodeId) -> Status {
     let run = run(model);
@@ -136,20 +93,6 @@ fn what_is_typed_before_the_search_is_there_is_searched_for() {
     update(&mut model, Msg::Search(SearchMsg::Reached));
     press(&mut model, "c");
     assert_eq!(model.search.query, "2pc");
-}
-
-/// Stories are left out: their entries are generated from the catalog.
-#[test]
-fn the_sandboxes_and_tools_that_the_search_finds_open() {
-    use splitbrain_search::{Kind, Target, entries};
-    for entry in entries() {
-        if let (Kind::Sandbox | Kind::Tool, Target::Page(address)) = (entry.kind, entry.target) {
-            let model = opened(address);
-            assert_eq!(model.is_sandbox(), entry.kind == Kind::Sandbox, "{address}");
-            let has_page = model.place == Place::History || model.gallery.section == entry.id;
-            assert!(model.is_open() || has_page, "{address}");
-        }
-    }
 }
 
 #[test]

@@ -19,8 +19,6 @@ use crate::features::sharing::import_export;
 use crate::state::drafts::DraftMsg;
 use crate::state::editor::EditorMsg;
 use crate::state::edits::EditMsg;
-use crate::state::experiments::Exit;
-use crate::state::experiments::ExperimentMsg;
 use crate::state::faults::FaultMsg;
 use crate::state::model::Run;
 use crate::state::msg::Msg;
@@ -220,7 +218,7 @@ fn write_something(page: &Page, chance: &mut Chance) {
     }
 }
 
-/// Leaves the work, and returns to it by Undo, a kept copy, Back, the tab Write or its draft.
+/// Leaves the work, and returns to it by Undo, a kept copy, Back or its draft.
 fn leave_and_return(page: Page, way: u64) -> Page {
     let change = EditMsg::SeedChanged { seed: page.run().scenario.seed + 1 };
     match way {
@@ -234,16 +232,6 @@ fn leave_and_return(page: Page, way: u64) -> Page {
         2 => {
             page.follow("commit.blocked");
             page.go(-1);
-        }
-        3 => {
-            page.send(ExperimentMsg::Entered);
-            // A text with an error has no run to repeat. Besides a misspelt step, that may be a
-            // restart whose crash was removed.
-            let problem = page.model().notices.problem.clone();
-            match problem {
-                Some(problem) => assert!(problem.text.en.starts_with("Line "), "{problem:?}"),
-                None => page.send(ExperimentMsg::Left { to: Exit::Write }),
-            }
         }
         _ => return page.reload(),
     }
@@ -261,7 +249,7 @@ mod thorough {
             for _ in 0..ACTIONS {
                 write_something(&page, &mut chance);
                 page.send(TextMsg::Shown);
-                let (before, way) = ((work(&page), half_note(&page)), chance.between(0, 4));
+                let (before, way) = ((work(&page), half_note(&page)), chance.between(0, 3));
                 page = leave_and_return(page, way);
                 assert_eq!((work(&page), half_note(&page)), before, "seed {seed}, way {way}");
             }

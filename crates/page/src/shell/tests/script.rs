@@ -1,8 +1,5 @@
 //! Writing a protocol: what runs, and what stays meanwhile.
 
-use std::rc::Rc;
-
-use splitbrain_check::search_job::{Outcome, SearchReport};
 use splitbrain_sim::fault::Fault;
 use splitbrain_sim::protocol::NodeId;
 use splitbrain_sim::time::Time;
@@ -11,7 +8,6 @@ use super::headless::Page;
 use super::{fresh, opened, press, run, seek, update};
 use crate::features::playback;
 use crate::state::editor::{Draft, EditorMsg};
-use crate::state::explorer::{ExplorerMsg, SCRIPT_ROUNDS};
 use crate::state::faults::FaultMsg;
 use crate::state::model::Model;
 use crate::state::msg::{Cmd, Msg};
@@ -83,50 +79,6 @@ fn a_file_with_a_script_opens_in_the_editor() {
     update(&mut model, file("node a"));
     assert_eq!(model.notices.problem, None);
     assert!(draft(&model).has_error() && draft(&model).text == "node a");
-}
-
-#[test]
-fn the_search_is_of_what_the_script_asks_for_and_shows_what_it_finds() {
-    let mut model = opened("own");
-    let mut cmds = update(&mut model, Msg::Editor(EditorMsg::SearchAsked));
-    for _ in SCRIPT_ROUNDS {
-        assert!(matches!(cmds[..], [Cmd::Explore { .. }]), "{cmds:?}");
-        assert_eq!(model.dialog, None);
-        let report =
-            Rc::new(SearchReport { outcome: Outcome::Exhausted, ..SearchReport::default() });
-        cmds = update(&mut model, Msg::Explorer(ExplorerMsg::Reported { report }));
-    }
-    let generation = model.generation;
-    update(&mut model, Msg::Editor(EditorMsg::SearchAsked));
-    let report = SearchReport {
-        outcome: Outcome::Found,
-        payload: Some("own?seed=5".to_string()),
-        ..SearchReport::default()
-    };
-    update(&mut model, Msg::Explorer(ExplorerMsg::Reported { report: Rc::new(report) }));
-    assert!(model.generation > generation && run(&model).scenario.seed == 5);
-    assert!(model.explorer.task.is_some(), "what was found is still told");
-}
-
-fn set_constant(model: &mut Model, name: &str, value: &str) -> Vec<Cmd> {
-    let set = EditorMsg::ConstantSet { name: name.into(), value: value.into() };
-    update(model, Msg::Editor(set))
-}
-
-#[test]
-fn a_constant_runs_at_once_and_renews_a_verdict_with_the_scripts_budget() {
-    let mut model = opened("own");
-    write(&mut model, &format!("const n = 3\n{}search crash=1", SCRIPT.replace('3', "n")));
-    set_constant(&mut model, "n", "4");
-    assert_eq!(run(&model).cluster.nodes.len(), 4);
-    assert!(model.explorer.task.is_none());
-    update(&mut model, Msg::Editor(EditorMsg::SearchAsked));
-    let cmds = set_constant(&mut model, "n", "2");
-    let Some(Cmd::Explore { request, next: None }) = cmds.last() else { panic!("{cmds:?}") };
-    assert_eq!(Ok(request.budget), "crash=1".parse());
-    assert_eq!(run(&model).cluster.nodes.len(), 2);
-    assert!(set_constant(&mut model, "n", "100000").is_empty());
-    assert!(model.notices.banner.is_some() && draft(&model).text.starts_with("const n = 2\n"));
 }
 
 #[test]

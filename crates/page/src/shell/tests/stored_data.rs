@@ -61,13 +61,11 @@ fn addresses_with_t_or_step_open_at_the_same_moment() {
 
 #[test]
 fn dropped_pictures_open_what_their_links_do() {
-    for (image, link) in [("scenario", "texts/names.link"), ("trace", "trace.link")] {
-        for name in ["svg", "png"].map(|extension| format!("{image}.{extension}")) {
-            let path = repo_path("tests/compat/73304a52/images").join(&name);
-            let page = Page::open("gallery");
-            page.send(Msg::FileRead { bytes: fs::read(path).expect(&name), name });
-            assert_eq!(page.link(), stored(link));
-        }
+    for name in ["scenario.svg", "scenario.png"] {
+        let path = repo_path("tests/compat/73304a52/images").join(name);
+        let page = Page::open("gallery");
+        page.send(Msg::FileRead { bytes: fs::read(path).expect(name), name: name.into() });
+        assert_eq!(page.link(), stored("texts/names.link"));
     }
 }
 

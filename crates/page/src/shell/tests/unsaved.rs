@@ -65,20 +65,6 @@ fn with_blocked_storage_the_browser_asks_for_work_that_was_left_but_not_for_a_le
 }
 
 #[test]
-fn the_browser_asks_for_a_trace_only_if_its_tab_cannot_store_it() {
-    for is_full in [false, true] {
-        let page = Page::open("paxos");
-        page.platform.session.is_full.set(is_full);
-        drop_file(
-            &page,
-            "trace.log",
-            include_str!("../../../../../tests/compat/73304a52/trace.log"),
-        );
-        assert_eq!(page.asks_before_unload(), is_full);
-    }
-}
-
-#[test]
 fn undo_leads_through_diagrams_and_scenarios_after_a_reload_without_a_pause() {
     let texts = ["scenario paxos\ncrash A1\n", DIAGRAM, &format!("{DIAGRAM}Bank->>Shop: paid\n")];
     let page = Page::open("write");

@@ -13,6 +13,7 @@ use splitbrain_scenario::fault_table::FaultParts;
 use splitbrain_sim::fault::TimedFault;
 
 use crate::state::model::{Model, Run};
+use crate::state::tools::FaultMarks;
 use crate::ui::derived::{DerivedState, FaultEffect, RunKey, StateKey};
 use crate::ui::strings::faults;
 
@@ -24,18 +25,13 @@ const PANEL_PERIOD_MS: f64 = 250.0;
 const LANES_FITTED: usize = 7;
 
 /// Updates the panels' data; call it after [`DerivedState::refresh`]. Returns false if there is no
-/// run or the update was throttled. `of_test` gives the faults of a real program's test.
-pub fn refresh(
-    derived: &mut DerivedState,
-    model: &Model,
-    run: &Run,
-    of_test: Option<fn(&Model) -> Vec<FaultMark>>,
-) -> bool {
+/// run or the update was throttled.
+pub fn refresh(derived: &mut DerivedState, model: &Model, run: &Run) -> bool {
     let Some(key) = derived.run_key else { return false };
 
     if derived.script_key != Some(key) {
         derived.refresh_script(model, run);
-        if let Some(marks) = of_test.map(|marks| marks(model)) {
+        if let Some(marks) = model.run_states.get().map(|FaultMarks(of)| of(model)) {
             derived.marks.fault_times = Rc::new(marks.iter().map(|mark| mark.at).collect());
             derived.marks.faults = Rc::new(marks);
         }

@@ -147,7 +147,7 @@ impl TimelineState {
             self.key.replace(key).is_some_and(|old| old.run.generation == key.run.generation);
         let (player, lang) = (&**run.player.borrow(), key.run.lang);
 
-        self.allows_rows = lanes_fit(player) && !model.is_trace();
+        self.allows_rows = lanes_fit(player) && model.allows_rows();
         if Axis::of(player, key.axis) == Axis::Time {
             self.reading = None;
             return;

@@ -1,9 +1,11 @@
 //! Texts that several features share. Each feature has its own in a file `strings.rs`.
 
-pub(crate) mod codes;
+pub mod budget;
+pub mod codes;
 pub mod sentences;
 
 use splitbrain_base::words;
+
 pub(crate) use splitbrain_presentation::text::fault_words as faults;
 
 words! {

@@ -47,7 +47,7 @@ pub(crate) fn ms_whole(time: Time) -> String {
 }
 
 /// A time with at most one decimal, so that it does not flicker while the run plays.
-pub(crate) fn ms_short(time: Time) -> String {
+pub fn ms_short(time: Time) -> String {
     let tenths = time.us() / 100;
     if tenths.is_multiple_of(10) {
         format!("{}", tenths / 10)
@@ -137,6 +137,6 @@ pub fn chapter(docs: &str, chapter: &str, lang: Lang) -> String {
 }
 
 /// Two texts joined by a colon, such as the label of a control for one item of a list.
-pub(crate) fn act_on(act: &str, thing: &str, lang: Lang) -> String {
+pub fn act_on(act: &str, thing: &str, lang: Lang) -> String {
     text!(lang, "{act}: {thing}", "{act}：{thing}")
 }

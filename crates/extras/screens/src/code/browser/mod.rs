@@ -9,17 +9,16 @@ use std::cell::RefCell;
 use std::collections::BTreeMap;
 use std::rc::{Rc, Weak};
 
+use splitbrain_page::shell::browser::files;
+use splitbrain_page::shell::browser::window::{document, later};
+use splitbrain_page::shell::store::Store;
 use splitbrain_runner::worker::Reply;
 use yew::platform::spawn_local;
 
-use crate::shell::browser::code::worker::CodeWorker;
-use crate::shell::browser::files;
-use crate::shell::browser::window::{document, later};
-use crate::shell::store::Store;
-use crate::state::msg::Opaque;
-use crate::tools::code::msg::CodeMsg;
-use crate::tools::code::pool::{Action, Pool, TICK_MS, WorkerId};
-use crate::tools::code::work::{Build, Channel, Command, Event, Failure};
+use crate::code::browser::worker::CodeWorker;
+use crate::code::msg::CodeMsg;
+use crate::code::pool::{Action, Pool, TICK_MS, WorkerId};
+use crate::code::work::{Build, Channel, Command, Event, Failure};
 
 /// Progress reports and the results of seeds are batched for this long, so that the page is not
 /// redrawn for each.
@@ -37,8 +36,7 @@ struct Host {
     is_batch_due: bool,
 }
 
-pub fn run(store: &Rc<Store>, command: &Opaque) {
-    let Some(command) = command.get::<Command>() else { return };
+pub fn run(store: &Rc<Store>, command: &Command) {
     with_host(|host| {
         host.store = Rc::downgrade(store);
         host.obey(command.clone());

@@ -6,9 +6,9 @@ use std::rc::Rc;
 use js_sys::Array;
 use wasm_bindgen::JsValue;
 
-use crate::shell::browser::code::web::{body, call, global, property, response};
-use crate::tools::code::remembered::{from_key, kept, key};
-use crate::tools::code::work::{Module, Remembered};
+use crate::code::browser::web::{body, call, global, property, response};
+use crate::code::remembered::{from_key, kept, key};
+use crate::code::work::{Module, Remembered};
 
 const CACHE: &str = "splitbrain.modules";
 

@@ -8,7 +8,7 @@ use wasm_bindgen::closure::Closure;
 use wasm_bindgen::{JsCast, JsValue};
 use web_sys::{Event, MessageEvent, Worker, WorkerOptions, WorkerType};
 
-use crate::shell::browser::code::web::{global, href, property};
+use crate::code::browser::web::{global, href, property};
 
 /// A Web Worker that runs a program under test. Dropping it terminates the worker.
 pub struct CodeWorker {

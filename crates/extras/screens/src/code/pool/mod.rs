@@ -9,7 +9,7 @@ use std::rc::Rc;
 
 use splitbrain_runner::worker::{Job, NODES_MAX, Reply, Request};
 
-use crate::tools::code::work::{Channel, Event, Failure, Module, Outcome, SILENCE_MAX_MS, Task};
+use crate::code::work::{Channel, Event, Failure, Module, Outcome, SILENCE_MAX_MS, Task};
 
 /// The time between two calls of [`Pool::tick`]. Counting ticks instead of reading a clock keeps
 /// the watchdog from firing after the computer has slept.

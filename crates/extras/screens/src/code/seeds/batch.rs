@@ -3,7 +3,7 @@
 use splitbrain_runner::worker::Job;
 use splitbrain_runner::{Row, Status};
 
-use crate::tools::code::work::Failure;
+use crate::code::work::Failure;
 
 #[derive(Clone, Debug, PartialEq)]
 pub struct Batch {

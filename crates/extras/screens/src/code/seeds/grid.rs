@@ -1,14 +1,14 @@
 //! A button for each seed, which shows its verdict and opens its run. The grid is one stop for the
 //! Tab key, and the arrow keys move within it.
 
+use splitbrain_page::ui::context::UiContext;
 use splitbrain_runner::Status;
 use yew::prelude::*;
 
-use crate::tools::code::msg::CodeMsg;
-use crate::tools::code::seeds::batch::Batch;
-use crate::tools::code::seeds::{SeedsMsg, strings as words};
-use crate::tools::experiments::state::Same;
-use crate::ui::context::UiContext;
+use crate::code::msg::CodeMsg;
+use crate::code::seeds::batch::Batch;
+use crate::code::seeds::{SeedsMsg, strings as words};
+use crate::experiments::state::Same;
 
 /// Must match the grid in `seeds.css`.
 const COLUMNS: u64 = 10;

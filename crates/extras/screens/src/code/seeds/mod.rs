@@ -14,8 +14,8 @@ use std::rc::Rc;
 use splitbrain_maelstrom::Plan;
 use splitbrain_runner::worker::{Job, Progress};
 
-use crate::tools::code::seeds::batch::Batch;
-use crate::tools::code::work::Failure;
+use crate::code::seeds::batch::Batch;
+use crate::code::work::Failure;
 
 /// The most seeds in a batch. The command line has no limit.
 const SEEDS_MAX: usize = 1_000;

@@ -2,16 +2,16 @@
 
 use splitbrain_draw::memo::memo;
 use splitbrain_maelstrom::{Plan, Verdict};
+use splitbrain_page::ui::context::UiContext;
 use yew::prelude::*;
 
-use crate::tools::code::form_view::on_submit;
-use crate::tools::code::msg::CodeMsg;
-use crate::tools::code::seeds::batch::Batch;
-use crate::tools::code::seeds::grid::{Grid, grid};
-use crate::tools::code::seeds::{SEEDS_MAX, Seeds, SeedsMsg, ShrinkStage, strings as words};
-use crate::tools::code::strings::both;
-use crate::tools::experiments::state::Same;
-use crate::ui::context::UiContext;
+use crate::code::form_view::on_submit;
+use crate::code::msg::CodeMsg;
+use crate::code::seeds::batch::Batch;
+use crate::code::seeds::grid::{Grid, grid};
+use crate::code::seeds::{SEEDS_MAX, Seeds, SeedsMsg, ShrinkStage, strings as words};
+use crate::code::strings::both;
+use crate::experiments::state::Same;
 
 /// Draws the Shrink button and its progress or result, if the shown run has a violation.
 pub fn shrink(ui: &UiContext, seeds: &Seeds, plan: &Plan, verdict: &Verdict) -> Html {

@@ -1,15 +1,15 @@
 //! Connects seeds and shrinking to the open test.
 
+use splitbrain_page::state::model::Model;
+use splitbrain_page::state::msg::Cmd;
+use splitbrain_page::ui::context::UiContext;
 use yew::Html;
 
-use crate::state::model::Model;
-use crate::state::msg::Cmd;
-use crate::tools::code::runs::open_plan;
-use crate::tools::code::seeds::update::Effect;
-use crate::tools::code::seeds::{Seeds, SeedsMsg, ShrinkStage, panel};
-use crate::tools::code::state::{State, TestRun, is_editable};
-use crate::tools::code::work::Event;
-use crate::ui::context::UiContext;
+use crate::code::runs::open_plan;
+use crate::code::seeds::update::Effect;
+use crate::code::seeds::{Seeds, SeedsMsg, ShrinkStage, panel};
+use crate::code::state::{State, TestRun, is_editable};
+use crate::code::work::Event;
 
 pub fn update(model: &mut Model, msg: SeedsMsg) -> Vec<Cmd> {
     apply(model, |State { seeds, module, shown, .. }| {

@@ -6,7 +6,7 @@ use splitbrain_base::{localized, text, words};
 use splitbrain_maelstrom::Plan;
 use splitbrain_presentation::remark::counted;
 
-use crate::tools::code::seeds::batch::Tally;
+use crate::code::seeds::batch::Tally;
 
 words! {
     SEEDS: "Seeds", "种子";

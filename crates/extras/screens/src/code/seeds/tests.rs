@@ -5,7 +5,7 @@ use splitbrain_runner::{Invocation, Row, Status};
 
 use super::update::Effect;
 use super::*;
-use crate::tools::code::work::{Channel, Command, Event, Module, Outcome};
+use crate::code::work::{Channel, Command, Event, Module, Outcome};
 
 fn build(hash: &str) -> (Module, Job) {
     let module = Module { name: "node.wasm".into(), hash: hash.into(), bytes: Rc::new([]) };

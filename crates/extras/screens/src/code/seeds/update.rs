@@ -7,11 +7,9 @@ use splitbrain_maelstrom::Plan;
 use splitbrain_runner::Invocation;
 use splitbrain_runner::worker::{Job, Progress};
 
-use crate::tools::code::seeds::batch::{Batch, without_seed};
-use crate::tools::code::seeds::{
-    SEEDS_MAX, Seeds, SeedsMsg, ShrinkStage, Shrinking, strings as words,
-};
-use crate::tools::code::work::{Channel, Command, Event, Module, Outcome, Task};
+use crate::code::seeds::batch::{Batch, without_seed};
+use crate::code::seeds::{SEEDS_MAX, Seeds, SeedsMsg, ShrinkStage, Shrinking, strings as words};
+use crate::code::work::{Channel, Command, Event, Module, Outcome, Task};
 
 /// An effect that the seeds' state asks the rest of the page to carry out.
 #[derive(Debug)]

@@ -1,24 +1,24 @@
 //! Opening, editing and playing a test.
 
 use splitbrain_maelstrom::{FaultKind, Verdict};
+use splitbrain_page::features::playback::pace;
+use splitbrain_page::shell::chunks::{VIEWING, current_link};
+use splitbrain_page::shell::host_events::HostSnapshot;
+use splitbrain_page::state::edits::EditMsg;
+use splitbrain_page::state::faults::FaultMsg;
+use splitbrain_page::state::msg::Msg;
+use splitbrain_page::state::playback::PlaybackMsg;
+use splitbrain_page::state::selection::{Selection, SelectionMsg, Tool};
 use splitbrain_presentation::player::Status;
 use splitbrain_sim::protocol::NodeId;
 use splitbrain_sim::time::Time;
 
 use super::{CORRECT, LOOPS_FOREVER, Page, WRONG_ECHO};
-use crate::features::playback::pace;
-use crate::shell::chunks::{VIEWING, current_link};
-use crate::shell::host_events::HostSnapshot;
-use crate::state::edits::EditMsg;
-use crate::state::faults::FaultMsg;
-use crate::state::model::Place;
-use crate::state::msg::Msg;
-use crate::state::playback::PlaybackMsg;
-use crate::state::selection::{Selection, SelectionMsg, Tool};
-use crate::tools::code::msg::CodeMsg;
-use crate::tools::code::plan_edit::{self, Act};
-use crate::tools::code::state::Note;
-use crate::tools::code::strings::{self as words, both};
+use crate::code::msg::CodeMsg;
+use crate::code::plan_edit::{self, Act};
+use crate::code::state::Note;
+use crate::code::strings::{self as words, both};
+use crate::code::{PLACE, has_test};
 
 impl Page {
     fn seek(&mut self, plan_ms: u64) {
@@ -44,7 +44,7 @@ fn a_module_does_not_run_until_its_workload_is_chosen() {
     page.send(Msg::LinkArrived { payload: "paxos.crash".into() });
     page.open_module(CORRECT);
     page.send(CodeMsg::OptionsSubmitted);
-    assert_eq!((page.model.place, page.model.runs.len()), (Place::Code, 0));
+    assert_eq!((page.model.place, page.model.runs.len()), (PLACE, 0));
     assert_eq!(
         page.state().form.mistake.as_ref().and_then(|mistake| mistake.flag),
         Some("--workload")
@@ -57,7 +57,7 @@ fn a_native_build_is_told_to_target_wasi() {
     for bytes in [&b"\x7fELF\x02\x01"[..], b"#!/usr/bin/env python3\nimport sys\n"] {
         page.send(Msg::FileRead { name: "node".into(), bytes: bytes.to_vec() });
         let problem = page.model.notices.problem.take().expect("a problem");
-        assert!(problem.text.en.contains("Compile it to WASI") && page.model.has_test());
+        assert!(problem.text.en.contains("Compile it to WASI") && has_test(&page.model));
     }
 }
 
@@ -169,7 +169,7 @@ fn a_link_waits_for_its_module_and_then_shows_the_same_run() {
     page.apply(Msg::LinkArrived { payload: payload.clone() });
     assert_eq!((VIEWING.get().unwrap().host_events)(&mut snapshot, &page.model), []);
     page.send(Msg::LinkArrived { payload: payload.clone() });
-    assert_eq!((page.model.place, current_link(&page.model)), (Place::Code, Ok(payload.clone())));
+    assert_eq!((page.model.place, current_link(&page.model)), (PLACE, Ok(payload.clone())));
     assert_eq!((VIEWING.get().unwrap().host_events)(&mut snapshot, &page.model)[0].0, "load");
 
     page.open_module(CORRECT);

@@ -6,9 +6,9 @@ use splitbrain_maelstrom::{
 use splitbrain_runner::Invocation;
 use splitbrain_runner::worker::Job;
 
-use crate::tools::code::fault_draft::{FaultDraft, KINDS};
-use crate::tools::code::form::Form;
-use crate::tools::code::strings as words;
+use crate::code::fault_draft::{FaultDraft, KINDS};
+use crate::code::form::Form;
+use crate::code::strings as words;
 
 fn filled(command: &str) -> Form {
     let mut form = Form::default();

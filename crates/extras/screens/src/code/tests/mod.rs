@@ -5,18 +5,18 @@ mod forms;
 
 use std::rc::Rc;
 
-use splitbrain_base::lang::Lang;
 use splitbrain_maelstrom::{Clocks, Input, Launch, Output, Reaction, Reactor, trace};
+use splitbrain_page::shell::router;
+use splitbrain_page::shell::store::effect;
+use splitbrain_page::state::model::Model;
+use splitbrain_page::state::msg::Msg;
+use splitbrain_page::state::options::Options;
 use splitbrain_runner::worker::Job;
 
-use crate::shell::router;
-use crate::state::model::Model;
-use crate::state::msg::{Cmd, Msg};
-use crate::state::options::{Options, Theme};
-use crate::state::settings::System;
-use crate::tools::code::msg::CodeMsg;
-use crate::tools::code::state::{State, TestRun};
-use crate::tools::code::work::{Channel, Command, Event, Failure, Module, Outcome, Task};
+use crate::code::msg::CodeMsg;
+use crate::code::state::{State, TestRun};
+use crate::code::work::{Channel, Command, Event, Failure, Module, Outcome, Task};
+use crate::tests::fresh;
 
 /// The last byte of a module says what its nodes do.
 const CORRECT: u8 = 1;
@@ -70,7 +70,7 @@ struct Page {
 
 impl Page {
     fn new() -> Page {
-        let model = Model::new(Options::default(), Lang::En, Theme::Auto, System::default());
+        let model = fresh(Options::default());
         Page { model, task: None, recalled: None }
     }
 
@@ -88,8 +88,8 @@ impl Page {
         let model = &mut self.model;
         let cmds = router::update(model, msg.into());
         for cmd in cmds {
-            let Cmd::Code(command) = cmd else { continue };
-            match command.get().cloned().expect("a command") {
+            let Some(command) = effect::downcast::<Command>(&cmd) else { continue };
+            match command.clone() {
                 Command::Start(Channel::Main, task) => self.task = Some(task),
                 Command::Cancel(Channel::Main) | Command::CancelAll => self.task = None,
                 Command::Recall { hash } => self.recalled = Some(hash),

@@ -5,17 +5,17 @@ use std::cell::RefCell;
 use std::rc::{Rc, Weak};
 
 use splitbrain_experiment::table::Batch;
+use splitbrain_page::shell::browser::window::later;
+use splitbrain_page::shell::store::Store;
 use splitbrain_presentation::export::worker_message::{decode, encode};
 use web_sys::Worker;
 
-use crate::shell::browser::experiment_worker;
-use crate::shell::browser::spawn::{WorkerEvent, post, spawn};
-use crate::shell::browser::time_slices::now;
-use crate::shell::browser::window::later;
-use crate::shell::store::Store;
-use crate::state::experiments::ExperimentMsg;
-use crate::tools::experiments::job::{Reply, Request, SharedJob, SlicedRun};
-use crate::tools::experiments::state::active_job;
+use crate::browser::spawn::{WorkerEvent, post, spawn};
+use crate::experiments::browser::worker as experiment_worker;
+use crate::experiments::job::{Reply, Request, SharedJob, SlicedRun};
+use crate::experiments::msg::ExperimentMsg;
+use crate::experiments::state::active_job;
+use crate::explorer::browser::time_slices::now;
 
 const SLICE_MS: f64 = 12.0;
 /// The least time between two updates of the plots.

@@ -6,14 +6,14 @@ use std::rc::Rc;
 
 use splitbrain_experiment::valid::ValidExperiment;
 use splitbrain_experiment_runs::{ExperimentDecoding, decode_experiment, measure_batch};
+use splitbrain_page::shell::chunks::fetch;
 use splitbrain_presentation::export::worker_message::{decode, encode};
 use wasm_bindgen::JsCast;
 use wasm_bindgen::closure::Closure;
 use web_sys::{DedicatedWorkerGlobalScope, MessageEvent};
 
-use crate::shell::browser::worker::{READY, post};
-use crate::shell::chunks::fetch;
-use crate::tools::experiments::job::{Reply, Request};
+use crate::browser::messages::{READY, post};
+use crate::experiments::job::{Reply, Request};
 
 /// The name that the page gives to such a worker.
 pub const NAME: &str = "experiment";

@@ -1,33 +1,50 @@
 //! Runs the explorer in a worker, or in time slices on the main thread if no worker can start, as
 //! in a frame without an origin or a page opened from a file.
 
-use std::cell::{Cell, RefCell};
+pub mod time_slices;
+
+use std::cell::{Cell, OnceCell, RefCell};
 use std::rc::{Rc, Weak};
 
 use splitbrain_check::search_job::{SearchReport, SearchRequest};
+use splitbrain_page::shell::browser::boot;
+use splitbrain_page::shell::browser::window::later;
+use splitbrain_page::shell::store::Store;
+use splitbrain_page::state::editor::EditorMsg;
+use splitbrain_page::state::model::Run;
+use splitbrain_page::state::msg::Msg;
+use splitbrain_page::state::tools::CheckMsg;
 use wasm_bindgen::closure::Closure;
 use web_sys::Worker;
 
-use crate::shell::browser::boot;
-use crate::shell::browser::spawn::{WorkerEvent, post, spawn};
-use crate::shell::browser::time_slices::TimeSlices;
-use crate::shell::browser::window::later;
-use crate::shell::browser::worker::{PAUSE, RESUME};
-use crate::shell::chunks::EXPLORE;
-use crate::shell::store::Store;
-use crate::state::editor::EditorMsg;
-use crate::state::explorer::ExplorerMsg;
-use crate::state::model::Run;
-use crate::state::msg::Msg;
-use crate::tools::explorer::engine::Engine;
-use crate::tools::explorer::strings::SCRIPT_NEEDS_WORKER;
+use crate::browser::messages::{PAUSE, RESUME};
+use crate::browser::spawn::{WorkerEvent, post, spawn};
+use crate::explorer::browser::time_slices::TimeSlices;
+use crate::explorer::engine::Engine;
+use crate::explorer::service::{Command, EXPLORE};
+use crate::explorer::state::ExplorerMsg;
+use crate::explorer::strings::SCRIPT_NEEDS_WORKER;
 
 /// The length of a slice on the main thread, so that the page can be drawn in between.
 const SLICE_MS: f64 = 8.0;
 const OUT_OF_MEMORY: &str = "the model checker ran out of memory";
 const CHUNK_MISSING: &str = "the model checker could not be loaded";
 
-pub struct Explorer {
+thread_local! {
+    static EXPLORER: OnceCell<Rc<Explorer>> = const { OnceCell::new() };
+}
+
+pub fn run(store: &Rc<Store>, command: &Command) {
+    let new = || Explorer::new(Rc::downgrade(store));
+    let explorer = EXPLORER.with(|explorer| explorer.get_or_init(new).clone());
+    match command {
+        Command::Start { request, next } => explorer.start(request.clone(), next.clone()),
+        Command::Pause(paused) => explorer.set_paused(*paused),
+        Command::Stop => explorer.stop(),
+    }
+}
+
+struct Explorer {
     store: Weak<Store>,
     host: RefCell<Option<ExplorerHost>>,
     /// The search that follows if the present one finds nothing.
@@ -53,7 +70,7 @@ struct Ahead {
 }
 
 impl Explorer {
-    pub fn new(store: Weak<Store>) -> Rc<Explorer> {
+    fn new(store: Weak<Store>) -> Rc<Explorer> {
         Rc::new(Explorer {
             store,
             host: RefCell::new(None),
@@ -64,7 +81,7 @@ impl Explorer {
         })
     }
 
-    pub fn start(self: &Rc<Explorer>, request: Rc<SearchRequest>, next: Option<Rc<SearchRequest>>) {
+    fn start(self: &Rc<Explorer>, request: Rc<SearchRequest>, next: Option<Rc<SearchRequest>>) {
         let begun = self.ahead.borrow_mut().take_if(|ahead| ahead.request == request);
         self.stop();
         self.paused.set(false);
@@ -108,7 +125,7 @@ impl Explorer {
         self.latest.get()
     }
 
-    pub fn stop(&self) {
+    fn stop(&self) {
         self.present.set(0);
         self.forget_ahead();
         match self.host.borrow_mut().take() {
@@ -124,7 +141,7 @@ impl Explorer {
         }
     }
 
-    pub fn set_paused(&self, paused: bool) {
+    fn set_paused(&self, paused: bool) {
         self.paused.set(paused);
         let word = if paused { PAUSE } else { RESUME };
         match &*self.host.borrow() {
@@ -145,7 +162,7 @@ impl Explorer {
 
     fn report(&self, report: SearchReport) {
         let report = Rc::new(report);
-        self.dispatch(Msg::Explorer(ExplorerMsg::Reported { report }));
+        self.dispatch(Msg::from(ExplorerMsg::Reported { report }));
     }
 
     /// Starts a worker, which gets the request once it is ready.
@@ -228,7 +245,7 @@ impl Explorer {
             let (me, number) = (self.clone(), self.present.get());
             let blocked = move || me.take_report(number, SearchReport::failed(why.to_string()));
             let not_fetched = move || {
-                store.dispatch(ExplorerMsg::Stopped.into());
+                store.dispatch(CheckMsg::Stopped.into());
                 store.fetch_failed(EXPLORE.file, Some(Box::new(EditorMsg::SearchAsked.into())));
             };
             return boot::check_host(

@@ -5,11 +5,12 @@ use std::cell::{Cell, RefCell};
 use std::rc::Rc;
 
 use splitbrain_check::search_job::{SearchReport, SearchRequest};
+use splitbrain_page::shell::chunks::{self, fetch};
 use wasm_bindgen::closure::Closure;
 use wasm_bindgen::prelude::wasm_bindgen;
 
-use crate::shell::chunks::{self, EDITING, EXPLORE, fetch};
-use crate::tools::explorer::engine::Work;
+use crate::explorer::engine::Work;
+use crate::explorer::service::{EXPLORE, LINKS};
 
 #[wasm_bindgen]
 extern "C" {
@@ -96,9 +97,9 @@ fn load_and_start(slices: Rc<TimeSlices>, request: SearchRequest) {
         });
         return;
     }
-    let (Some(engine), Some(editing)) = (EXPLORE.get(), EDITING.get()) else { return };
+    let (Some(engine), Some(links)) = (EXPLORE.get(), LINKS.get()) else { return };
     if !slices.stopped.get() {
-        *slices.work.borrow_mut() = Some((engine.begin)(request, &editing.links));
+        *slices.work.borrow_mut() = Some((engine.begin)(request, links));
         slices.schedule();
     }
 }
