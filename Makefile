@@ -1,13 +1,16 @@
 # The two commands: `make serve` and `make test`. All of them install what is missing, and a step
 # that is already done takes no time. The scripts in tools/ say what each does.
 
-.PHONY: serve dev dev-page build offline package install docs font test check ci test-all test-docs test-itf fuzz schedules bench clean help
+.PHONY: serve dev dev-visualizer dev-page build offline package install docs font test check ci test-all test-docs test-itf fuzz schedules bench clean help
 
 serve: ## build the page and open it in a browser, rebuilt when a source changes
 	@tools/serve.sh
 
 dev: ## the same for changing it: the page loads itself again after each change
 	@tools/serve.sh --dev
+
+dev-visualizer: ## the same without the tools and the documentation, which builds sooner
+	@tools/serve.sh --dev --no-tools
 
 dev-page: ## that page built once, without a server: enough for most browser tests
 	@tools/dev-page.sh
