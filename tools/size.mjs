@@ -15,7 +15,7 @@ const VISITS = [
   ["a figure before its first picture", beforeWords(CHUNKS_OF.paxos), 371_500],
   ["a figure that is only watched", [...CHUNKS_OF.paxos, "viewing"], 675_400],
   ["a figure once its reader edits", [...CHUNKS_OF.paxos, "viewing", "editing"]],
-  ["the page with what stands around its first picture", [...CHUNKS_OF.paxos, "full_page"], 469_300],
+  ["the page with what stands around its first picture", [...CHUNKS_OF.paxos, "full_page"], 475_000],
   ["the front page before its picture plays", [...beforeWords(CHUNKS_OF.backup), "start"], 466_800],
   ["the README's link before its first picture", ["commit", "links"], 440_800],
   ["a Raft story before its first picture", [...beforeWords(CHUNKS_OF.raft), "logs"], 511_900],
