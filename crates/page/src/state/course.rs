@@ -41,7 +41,7 @@ impl Lesson {
         Lesson::at(self.index + 1)
     }
 
-    pub(crate) fn ends_part(self) -> bool {
+    pub fn ends_part(self) -> bool {
         self.part.lessons.last() == Some(&self.id)
     }
 }

@@ -1,5 +1,6 @@
 //! The page with its tools, without a browser.
 
+mod course;
 mod foreign;
 mod imported_files;
 mod inputs;

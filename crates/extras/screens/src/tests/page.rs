@@ -3,6 +3,7 @@
 use std::fs;
 
 use splitbrain_page::features::editor::update::draft;
+use splitbrain_page::shell::chunks::current_link;
 use splitbrain_page::shell::headless::Page;
 use splitbrain_page::shell::keyboard::{Focus, Modifier, Press, message_for};
 use splitbrain_page::state::editor::EditorMsg;
@@ -15,12 +16,13 @@ use splitbrain_page::state::sharing::ExportMsg;
 use splitbrain_page::state::story::WritingMsg;
 use splitbrain_page::state::text_scenario::TextMsg;
 use splitbrain_presentation::export::Format;
+use splitbrain_renderer::open::{Opened, open_link};
 use splitbrain_sim::protocol::NodeId;
 use splitbrain_sim::time::Time;
 use splitbrain_testkit::chance::Chance;
 use splitbrain_testkit::{repo_path, slow};
 
-use super::{open, opened, visit};
+use super::{open, opened, run, visit};
 use crate::{TOOLBOX, experiments, imported_history};
 
 fn hand(page: &Page, name: &str, bytes: impl Into<Vec<u8>>) {
@@ -106,6 +108,35 @@ fn stored_pictures_of_a_trace_open_what_its_link_does() {
         let page = open("gallery");
         hand(&page, name, fs::read(folder.join("images").join(name)).expect(name));
         assert_eq!(page.link(), fs::read_to_string(folder.join("trace.link")).expect("a link"));
+    }
+}
+
+/// Each line has an address, the time and the number of events at which it opened, and its hash.
+#[test]
+fn stored_addresses_with_t_or_step_open_at_the_same_moment() {
+    let lines = fs::read_to_string(repo_path("tests/compat/73304a52/starts.tsv")).expect("a table");
+    assert_eq!(lines.lines().count(), 7);
+    for line in lines.lines() {
+        let (address, expected) = line.split_once('\t').expect("columns");
+        let page = visit(address);
+        let (at, hash) = (page.run().playhead, page.model().trace_hash());
+        assert_eq!(format!("{}\t{}\t{hash:016x}", at.time.us(), at.applied), expected, "{address}");
+    }
+}
+
+#[test]
+fn a_late_input_of_a_link_happens_as_on_the_command_line_or_is_named() {
+    for link in ["raft?f=500cL", "paxos?q=5000-0-blue", "commit?beside=commit-n-2&f=3000c0"] {
+        let model = opened(link);
+        let Ok(Opened::Run(expected)) = open_link(link) else { panic!("{link}") };
+        assert_eq!((run(&model).until(), &model.notices.banner), (expected.scenario.until, &None));
+
+        let cut = opened(&format!("{link}&until=200"));
+        let shared = opened(&current_link(&cut).expect("a link"));
+        for model in [cut, shared] {
+            assert_eq!(run(&model).until(), Time(200_000));
+            assert!(model.notices.banner.is_some_and(|it| it.en.contains("never happens")));
+        }
     }
 }
 

@@ -14,12 +14,11 @@ use splitbrain_testkit::slow;
 use super::headless::{Page, Profile};
 use crate::features::story::prediction::{is_open, offered};
 use crate::state::course::{Bookmark, Lesson, Record, Stop, lessons};
-use crate::state::editor::EditorMsg;
 use crate::state::edits::EditMsg;
 use crate::state::faults::FaultMsg;
 use crate::state::model::Dialog;
 use crate::state::msg::Msg;
-use crate::state::panels::{Dropdown, PanelMsg, Sheet, Tab};
+use crate::state::panels::{Dropdown, PanelMsg, Tab};
 use crate::state::playback::PlaybackMsg;
 use crate::state::ring::RingMsg;
 use crate::state::selection::{SelectionMsg, Tool};
@@ -418,20 +417,6 @@ fn starting_again_starts_again() {
 }
 
 #[test]
-fn the_task_of_each_part_leads_back_to_the_course() {
-    for lesson in lessons().filter(|lesson| lesson.ends_part()) {
-        let page = Page::open(lesson.part.task.address);
-        assert_eq!(page.document().count(".to-course"), 0);
-
-        page.follow(lesson.id);
-        go_to_last_note(&page);
-        page.follow(lesson.part.task.address);
-        resume(&page, ".to-course a", Bookmark { lesson: lesson.id, stop: Stop::LastNote });
-        assert!(page.model().is_at_last_note(), "{}", lesson.id);
-    }
-}
-
-#[test]
 fn enter_goes_on_in_a_story_but_skips_no_question() {
     let page = Page::open("commit.veto");
     for _ in 0..2 {
@@ -474,35 +459,6 @@ fn every_exercise_has_its_comments_and_headings_in_chinese() {
     let stage = document.texts(".stage svg text");
     assert!(stage.contains(&"提议值") && stage.contains(&"已承诺"), "{stage:?}");
     assert!(!stage.contains(&"value") && !stage.contains(&"ballot"), "{stage:?}");
-}
-
-#[test]
-fn the_closing_exercise_says_each_next_step_on_a_phone() {
-    let page = Page::open("own.adopt");
-    page.send(SettingsMsg::Resized { width: 360.0, height: 640.0 });
-    let offers_topic = || page.document().texts("a").iter().any(|it| it.starts_with("Next topic"));
-    for _ in 0..4 {
-        page.document().assert_says(".told-note .to-script", "Edit the script");
-        assert!(!offers_topic());
-        page.send(PlaybackMsg::NoteStepped { notes: 1 });
-    }
-    page.send(PanelMsg::SheetPicked { sheet: Sheet::Source });
-    page.document().assert_says(".exercise .solved", "^Edit the script below");
-    assert!(!offers_topic() && page.document().count(".check-now") == 0);
-
-    let run = page.run();
-    let (scripts, text) = run.script().and_then(|it| it.source()).expect("a script");
-    let fix = "value = promises.values.max ? promises.values.max[1] : wish\n";
-    page.send(EditorMsg::Written {
-        text: (scripts.shown)(text).replacen("value = wish\n", fix, 1),
-    });
-    page.rest();
-    page.document().assert_says(".search-box .check-now", "press Model-check");
-    assert!(!offers_topic());
-
-    let seen = [("seen".into(), "own.adopt ".into())];
-    let solved = Page::open_stored(seen.into(), "own.adopt", "");
-    solved.document().assert_says(".exercise a", "^Next topic");
 }
 
 #[test]

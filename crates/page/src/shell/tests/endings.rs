@@ -4,7 +4,6 @@ use splitbrain_catalog as catalog;
 use splitbrain_narration::ending::Ending;
 use splitbrain_narration::story::explanation::EXPLAIN;
 use splitbrain_presentation::verdict::settling::EndState;
-use splitbrain_renderer::open::{Opened, open_link};
 use splitbrain_sim::fault::{Fault, TimedFault};
 use splitbrain_sim::protocol::NodeId;
 use splitbrain_sim::time::Time;
@@ -96,22 +95,6 @@ fn an_opened_link_and_a_chosen_length_do_not_grow() {
     assert!(last_note(&model).contains("the run stops at 240 ms"), "{}", last_note(&model));
     send(&mut model, EditMsg::UntilChanged { until: Time(200_000) });
     assert_eq!(run(&model).until(), Time(200_000));
-}
-
-#[test]
-fn a_late_input_of_a_link_happens_as_on_the_command_line_or_is_named() {
-    for link in ["raft?f=500cL", "paxos?q=5000-0-blue", "commit?beside=commit-n-2&f=3000c0"] {
-        let model = opened_at(link, 0);
-        let Ok(Opened::Run(expected)) = open_link(link) else { panic!("{link}") };
-        assert_eq!((run(&model).until(), &model.notices.banner), (expected.scenario.until, &None));
-
-        let cut = opened_at(&format!("{link}&until=200"), 0);
-        let shared = opened_at(&current_link(&cut).expect("a link"), 0);
-        for model in [cut, shared] {
-            assert_eq!(run(&model).until(), Time(200_000));
-            assert!(model.notices.banner.is_some_and(|it| it.en.contains("never happens")));
-        }
-    }
 }
 
 #[test]

@@ -46,19 +46,6 @@ fn a_link_keeps_what_it_hides() {
     assert_eq!(counts(), [1; 2]);
 }
 
-/// Each line has an address, the time and the number of events at which it opened, and its hash.
-#[test]
-fn addresses_with_t_or_step_open_at_the_same_moment() {
-    let lines = stored("starts.tsv");
-    assert_eq!(lines.lines().count(), 7);
-    for line in lines.lines() {
-        let (address, expected) = line.split_once('\t').expect("columns");
-        let page = Page::visit(address);
-        let (at, hash) = (page.run().playhead, page.model().trace_hash());
-        assert_eq!(format!("{}\t{}\t{hash:016x}", at.time.us(), at.applied), expected, "{address}");
-    }
-}
-
 #[test]
 fn dropped_pictures_open_what_their_links_do() {
     for name in ["scenario.svg", "scenario.png"] {
