@@ -103,7 +103,7 @@ impl Refusal {
     /// The act and its reason, followed by the name of the rule.
     pub fn with_rule(&self, cluster: &ClusterInfo) -> LocalizedText {
         let title = self.rule.title(cluster);
-        let (open, close) = brackets_around(&title.zh);
+        let (open, close) = brackets_around(title.zh);
         localized!("{} ({})", "{}{open}{}{close}", self.with_reason(), title)
     }
 

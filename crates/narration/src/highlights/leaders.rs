@@ -83,7 +83,7 @@ impl Highlights {
         let term = span
             .role
             .term
-            .map(|term| LocalizedText::new(&term.label(Lang::En), &term.label(Lang::Zh)));
+            .map(|term| LocalizedText::new(term.label(Lang::En), term.label(Lang::Zh)));
 
         let lead = match predecessor {
             None => localized!("{who} becomes the {}", "{who} 成为{}", role),

@@ -1,4 +1,4 @@
-//! What the model knows of the tools: plain data about each, and their states with the types erased.
+//! What the model knows of the tools: plain data about each, and their states, type-erased.
 
 use std::any::Any;
 use std::rc::Rc;

@@ -87,7 +87,7 @@ impl Statistic {
         let title = measure.title();
         let key = self.key();
         let zh = self.title(Lang::Zh);
-        let (before, after) = (space_after(&title.zh), if zh.is_ascii() { " " } else { "" });
+        let (before, after) = (space_after(title.zh), if zh.is_ascii() { " " } else { "" });
         let zh = format!("{}{before}的{after}{zh}", title.zh);
         match measure {
             Measure::Broken | Measure::Lost if self == Statistic::Mean => {
