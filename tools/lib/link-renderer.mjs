@@ -35,7 +35,7 @@ function unusedLoaders(module) {
  * @returns {number} an expression
  */
 function bodyOf(module, name) {
-  const { i32, none } = binaryen;
+  const { i32, none } = binaryen.Type;
   if (name.startsWith(LOADER)) {
     const table = binaryen.getTableInfo(module.getTableByIndex(0)).name;
     const [arrived, waiting] = [module.local.get(0, i32), module.local.get(1, i32)];
