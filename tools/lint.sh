@@ -92,7 +92,7 @@ scripts() {
     local file
     matching "\.($1)\$"
     matching '(^|/)[^./]+$' | while IFS= read -r file; do
-        if head -n 1 "$file" | grep -Eq "^#!.*[/ ]($2)( |\$)"; then echo "$file"; fi
+        if grep -Eq "^#!.*[/ ]($2)( |\$)" < <(head -n 1 "$file"); then echo "$file"; fi
     done
 }
 
