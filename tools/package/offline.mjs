@@ -10,10 +10,10 @@ import { dirname, join } from "node:path";
 
 const SITE = process.env.TRUNK_BUILD_DIST ?? "dist";
 const OUT = process.argv[2] ?? "offline/splitbrain.html";
-/** The line in which each script imports the program's JavaScript half. */
+/** The expression with which each script imports the program's JavaScript half. */
 const IMPORTS = {
-  "www/boot.js": 'const program = await import(address("js"));',
-  "www/worker.js": "const program = await import(js);",
+  "www/boot.js": 'import(address("js"))',
+  "www/worker.js": "import(js)",
 };
 
 const file = (name) => readFileSync(join(SITE, name));
@@ -74,7 +74,7 @@ function bundled(source, program, first = "") {
   const text = readFileSync(source, "utf8");
   if (!text.includes(IMPORTS[source])) throw new Error(`${source} does not import the program as it used to`);
   writeFileSync(join(work, "page.mjs"), file(program));
-  writeFileSync(entry, `import * as program from "./page.mjs";\n${first}\n${text.replace(IMPORTS[source], "")}`);
+  writeFileSync(entry, `import * as bundledProgram from "./page.mjs";\n${first}\n${text.replace(IMPORTS[source], "bundledProgram")}`);
   const out = execFileSync("esbuild", [entry, "--bundle", "--minify", "--format=esm"], {
     stdio: ["ignore", "pipe", "inherit"],
   });
