@@ -26,10 +26,11 @@ impl Notices {
         self.is_waiting || self.failed_download.is_some()
     }
 
-    /// Supersedes the navigation that waits for a chunk.
+    /// Supersedes the navigation that waits for a chunk, or whose chunk has failed to load.
     pub fn begin_navigation(&mut self) {
         self.navigations += 1;
         self.is_waiting = false;
+        self.failed_download = None;
     }
 }
 

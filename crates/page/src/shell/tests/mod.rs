@@ -52,6 +52,8 @@ mod verdicts;
 mod view_options;
 mod writer_names;
 
+use std::rc::Rc;
+
 use splitbrain_base::lang::Lang;
 use splitbrain_presentation::player::Status;
 use splitbrain_sim::fault::{Fault, TimedFault};
@@ -66,6 +68,7 @@ use crate::state::edits::EditMsg;
 use crate::state::faults::FaultMsg;
 use crate::state::model::{Dialog, Model, Place, Run};
 use crate::state::msg::{Cmd, Msg, PageCmd};
+use crate::state::notices::NoticeMsg;
 use crate::state::options::{Options, Start};
 use crate::state::panels::PanelMsg;
 use crate::state::playback::{PlaybackMsg, SPEED_NORMAL};
@@ -392,4 +395,15 @@ mod thorough {
             assert!(run.events > 0, "{}", entry.id);
         }
     }
+}
+
+#[test]
+fn a_later_link_ends_the_offer_to_try_a_failed_one_again() {
+    let mut model = opened("paxos.crash");
+    let then = Some(Rc::new(Msg::LinkArrived { payload: "commit.blocked".into() }));
+    update(&mut model, NoticeMsg::FetchFailed { then }.into());
+    assert!(model.notices.failed_download.is_some());
+
+    update(&mut model, Msg::LinkArrived { payload: "commit.veto".into() });
+    assert!(model.notices.failed_download.is_none());
 }
