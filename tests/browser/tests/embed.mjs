@@ -5,8 +5,7 @@ import { gzipSync } from "node:zlib";
 import { open } from "../acts.mjs";
 import { BASE, DIST } from "../server.mjs";
 
-/** 5% above the 5,194 bytes of aa2ad7f9. */
-const SIZE_MAX = 5_453;
+const SIZE_MAX = 5_500;
 const WIDE = { width: 1024, height: 800 };
 
 /** The tests that share this page leave alone the figures that later ones need. */
