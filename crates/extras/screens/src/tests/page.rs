@@ -3,7 +3,6 @@
 use std::fs;
 
 use splitbrain_page::features::editor::update::draft;
-use splitbrain_page::shell::chunks::current_link;
 use splitbrain_page::shell::headless::Page;
 use splitbrain_page::shell::keyboard::{Focus, Modifier, Press, message_for};
 use splitbrain_page::state::editor::EditorMsg;
@@ -22,7 +21,7 @@ use splitbrain_sim::time::Time;
 use splitbrain_testkit::chance::Chance;
 use splitbrain_testkit::{repo_path, slow};
 
-use super::{open, opened, run, visit};
+use super::{open, opened, visit};
 use crate::{TOOLBOX, experiments, imported_history};
 
 fn hand(page: &Page, name: &str, bytes: impl Into<Vec<u8>>) {
@@ -127,15 +126,19 @@ fn stored_addresses_with_t_or_step_open_at_the_same_moment() {
 #[test]
 fn a_late_input_of_a_link_happens_as_on_the_command_line_or_is_named() {
     for link in ["raft?f=500cL", "paxos?q=5000-0-blue", "commit?beside=commit-n-2&f=3000c0"] {
-        let model = opened(link);
+        let page = open(link);
         let Ok(Opened::Run(expected)) = open_link(link) else { panic!("{link}") };
-        assert_eq!((run(&model).until(), &model.notices.banner), (expected.scenario.until, &None));
+        assert_eq!(
+            (page.run().until(), &page.model().notices.banner),
+            (expected.scenario.until, &None)
+        );
 
-        let cut = opened(&format!("{link}&until=200"));
-        let shared = opened(&current_link(&cut).expect("a link"));
-        for model in [cut, shared] {
-            assert_eq!(run(&model).until(), Time(200_000));
-            assert!(model.notices.banner.is_some_and(|it| it.en.contains("never happens")));
+        let cut = open(&format!("{link}&until=200"));
+        let shared = open(&cut.link());
+        for page in [cut, shared] {
+            assert_eq!(page.run().until(), Time(200_000));
+            let banner = page.model().notices.banner.clone();
+            assert!(banner.is_some_and(|it| it.en.contains("never happens")));
         }
     }
 }
