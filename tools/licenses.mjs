@@ -112,8 +112,8 @@ const components = [
   // The example's modules contain it. Their crates are among those of the worker.
   { name: "wasi-libc", license: "Apache-2.0 WITH LLVM-exception OR Apache-2.0 OR MIT", authors: [], texts: [] },
   { name: "The font Inter", license: "OFL-1.1", authors: [], texts: [read("www/fonts/LICENSE.txt")] },
+  // The renderer is among its crates.
   ...linked("splitbrain-web", "wasm32-unknown-unknown"),
-  ...linked("splitbrain-renderer", "wasm32-unknown-unknown"),
   ...linked("splitbrain-code-worker", "wasm32-unknown-unknown"),
   ...bundled(),
   ...(target ? linked("splitbrain", target, "--features=wasmtime") : []),
