@@ -41,7 +41,7 @@ async function record(tab, view) {
     await decoder.tracks.ready;
     await decoder.completed;
     const { frameCount, repetitionCount } = decoder.tracks.selectedTrack;
-    // Left open: Firefox returns this same frame when the loop decodes frame 0.
+    // Open until after the loop: Firefox returns this same frame when that decodes frame 0.
     const { image: first } = await decoder.decode();
     const { displayWidth: width, displayHeight: height } = first;
     const canvas = new OffscreenCanvas(width, height).getContext("2d", { willReadFrequently: true });
@@ -64,6 +64,7 @@ async function record(tab, view) {
       }
       sums.add(sum);
     }
+    first.close();
     const repeats = repetitionCount === Infinity;
     return { bytes: file.size, width, frameCount, painted: window.painted.length, distinct: sums.size, seconds, error, repeats };
   });
