@@ -24,7 +24,7 @@ pub struct ToolInfo {
     pub class: &'static str,
     /// The keys that its screen gets as `Msg::KeyPressed`.
     pub keys: &'static [&'static str],
-    /// Whether the tab keeps the file of its `Status`, and reopens that at the address `id`.
+    /// Whether the tab keeps the file that the tool has open, and reopens it at the address `id`.
     pub keeps_file: bool,
     pub permits: Permits,
 }

@@ -57,6 +57,16 @@ pub trait Tool: Sync {
         Status::default()
     }
 
+    /// The open file, which the tab keeps for Back and a reload.
+    fn file(&self, _: &Model) -> Option<ImportedFile> {
+        None
+    }
+
+    /// Opens what [`file`](Tool::file) has returned; `None` if it is damaged.
+    fn reopen(&self, _: &mut Model, _: ImportedFile) -> Option<Outcome> {
+        None
+    }
+
     /// Reads or writes the browser's storage after a change, and returns a message that is due.
     fn follow(&self, _: &mut Model, _: &dyn Platform) -> Option<Msg> {
         None
@@ -78,8 +88,6 @@ pub enum Input<'a> {
     /// A link that was pasted, or handed over by a script. It gets an entry in the history.
     Pasted(&'a str),
     Files(&'a [InputFile<'a>]),
-    /// The file of its [`Status`], after Back or a reload.
-    Kept(ImportedFile),
     /// The open run, from which the user has switched to its mode.
     OpenRun,
 }
@@ -114,8 +122,6 @@ pub struct Status {
     /// The payload for the address bar, if the link would put the user's input there, and with it
     /// into the browser's history.
     pub address: Option<String>,
-    /// The file that the tab is to keep for Back and a reload.
-    pub file: Option<ImportedFile>,
     /// Whether it holds input that no link has, so that the page doesn't reload by itself.
     pub has_input: bool,
     /// Whether no file or storage has that input, so that the browser asks before it is lost.
@@ -131,7 +137,6 @@ impl Default for Status {
             height: Some(PAGE_HEIGHT),
             is_ready: true,
             address: None,
-            file: None,
             has_input: false,
             is_unsaved: false,
             for_scripts: None,

@@ -48,7 +48,7 @@ impl Tool for Tests {
             Input::Address(link) => open::address(model, link, false),
             Input::Pasted(link) => open::address(model, link, true),
             Input::Files(files) => open::files(model, files),
-            Input::Kept(_) | Input::OpenRun => Vec::new(),
+            Input::OpenRun => Vec::new(),
         })
     }
 

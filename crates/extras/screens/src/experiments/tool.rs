@@ -87,7 +87,6 @@ impl Tool for Experiments {
                     None => open::enter(model, None),
                 })
             }
-            Input::Kept(_) => Ok(Vec::new()),
         }
     }
 

@@ -6,6 +6,7 @@ use splitbrain_base::chunk;
 use splitbrain_base::chunk::File;
 use splitbrain_page::shell::chunks::{LANES, editing};
 use splitbrain_page::shell::input::decoded_all;
+use splitbrain_page::state::imported_file::ImportedFile;
 use splitbrain_page::state::model::Model;
 use splitbrain_page::state::msg::{Cmd, Msg, Outcome};
 use splitbrain_page::tool::{Input, InputFile, Part, Status, Tool};
@@ -46,7 +47,6 @@ impl Tool for Histories {
                 open::open(model, &[]).into_iter().chain([entry]).collect()
             }
             Input::Files(files) => open::open(model, &decoded_all(files)?),
-            Input::Kept(file) => open::reopen(model, file).unwrap_or_default(),
         })
     }
 
@@ -71,11 +71,18 @@ impl Tool for Histories {
         let opened = opened(model).map(RefCell::borrow);
         Status {
             is_ready: false,
-            file: opened.as_ref().and_then(|it| it.file()),
             has_input: opened.is_some(),
             is_unsaved: opened.is_some_and(|it| it.is_pasted()),
             ..Status::default()
         }
+    }
+
+    fn file(&self, model: &Model) -> Option<ImportedFile> {
+        opened(model)?.borrow().file()
+    }
+
+    fn reopen(&self, model: &mut Model, file: ImportedFile) -> Option<Outcome> {
+        editing().map(|_| open::reopen(model, file)).transpose()
     }
 
     fn work(&self, model: &Model, has_time: &dyn Fn() -> bool) -> bool {

@@ -8,6 +8,7 @@ use splitbrain_page::features::notices::dialog_frame::framed;
 use splitbrain_page::features::sharing::exports;
 use splitbrain_page::shell::chunks::editing;
 use splitbrain_page::shell::input::{decoded_all, show_address};
+use splitbrain_page::state::imported_file::ImportedFile;
 use splitbrain_page::state::model::Model;
 use splitbrain_page::state::msg::{Msg, Outcome};
 use splitbrain_page::state::sharing::ExportMsg;
@@ -52,7 +53,6 @@ impl Tool for Traces {
             Input::Address(link) => open::link(model, link, false),
             Input::Pasted(link) => show_address(open::link(model, link, true), model),
             Input::Files(files) => show_address(open::files(model, &decoded_all(files)?), model),
-            Input::Kept(file) => open::reopen(model, file).unwrap_or_default(),
             Input::OpenRun => Vec::new(),
         })
     }
@@ -81,12 +81,20 @@ impl Tool for Traces {
     }
 
     fn status(&self, model: &Model) -> Status {
-        let of_file = ImportedTrace::of(model).filter(|trace| !trace.is_in_address);
-        Status {
-            address: of_file.map(|_| INFO.id.to_string()),
-            file: of_file.map(open::file),
-            has_input: of_file.is_some(),
-            ..Status::default()
-        }
+        let has_input = outside_address(model).is_some();
+        Status { address: has_input.then(|| INFO.id.to_string()), has_input, ..Status::default() }
     }
+
+    fn file(&self, model: &Model) -> Option<ImportedFile> {
+        outside_address(model).map(open::file)
+    }
+
+    fn reopen(&self, model: &mut Model, file: ImportedFile) -> Option<Outcome> {
+        editing().map(|_| open::reopen(model, file)).transpose()
+    }
+}
+
+/// The open trace, unless the page's address holds it.
+fn outside_address(model: &Model) -> Option<&ImportedTrace> {
+    ImportedTrace::of(model).filter(|trace| !trace.is_in_address)
 }

@@ -39,7 +39,7 @@ impl Tool for YourServers {
             Input::Address(link) => open::link(model, link, false),
             Input::Pasted(link) => open::link(model, link, true),
             Input::Files(files) => open::files(model, &decoded_all(files)?),
-            Input::Kept(_) | Input::OpenRun => Vec::new(),
+            Input::OpenRun => Vec::new(),
         })
     }
 

@@ -101,6 +101,22 @@ fn the_bare_address_says_that_it_holds_no_file() {
 }
 
 #[test]
+fn a_kept_file_that_is_damaged_asks_to_be_opened_again() {
+    for (name, text) in [("threads.log", LOG), ("first.log", HISTORY)] {
+        let page = page_with(name, text);
+        let storage = page.platform.session_storage();
+        let key = storage.keys().into_iter().find(|key| key.ends_with(".settings"));
+        storage.set(&key.expect("the file is kept"), "{");
+
+        // A reload empties the memory, so that Back reads the storage.
+        page.follow("paxos.duel");
+        let page = page.reload();
+        page.go(-1);
+        page.document().assert_says(".problem", "Open the file again");
+    }
+}
+
+#[test]
 fn a_history_survives_a_reload_and_back_with_its_options() {
     let page = page_with("first.log", HISTORY);
     page.send(HistoryMsg::OptionSet { name: "model", value: "register".into() });

@@ -10,7 +10,7 @@ use crate::features::search;
 use crate::shell::store::visits::{Host, entry_id, own_entry_id};
 use crate::state::imported_file::ImportedFile;
 use crate::state::msg::Cmd;
-use crate::tool::{Input, toolbox};
+use crate::tool::toolbox;
 use crate::ui::platform::Storage;
 
 const PREFIX: &str = "import.";
@@ -60,11 +60,11 @@ pub fn resume(store: &impl Host, payload: &str) -> Option<Vec<Cmd>> {
     let model = &mut *store.model().borrow_mut();
     model.notices.begin_navigation();
     search::update::leave(model);
-    let cmds = file.and_then(|file| {
+    let outcome = file.and_then(|file| {
         remember(imports, id, file.clone());
-        tool.open(model, Input::Kept(file)).ok()
+        tool.reopen(model, file)
     });
-    Some(cmds.unwrap_or_else(|| fail(model, problems::file_not_here(), None, "")))
+    outcome.unwrap_or_else(|| Ok(fail(model, problems::file_not_here(), None, ""))).ok()
 }
 
 /// The file that the page shows, unless the address holds it.
@@ -75,7 +75,7 @@ fn open_file(store: &impl Host) -> Option<ImportedFile> {
     if model.notices.awaits_download() || model.notices.problem.is_some() || model.options.embed {
         return None;
     }
-    toolbox::shown(&model)?.status(&model).file
+    toolbox::shown(&model)?.file(&model)
 }
 
 /// Makes the file the latest, and returns the one that its entry had.
