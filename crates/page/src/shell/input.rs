@@ -78,8 +78,7 @@ fn is_link(text: &str) -> bool {
 
 fn open_link(model: &mut Model, text: &str, is_pasted: bool) -> Outcome {
     if let Some(entry) = toolbox::for_link(text) {
-        let input = if is_pasted { Input::Pasted(text) } else { Input::Address(text) };
-        return entry.tool()?.open(model, input);
+        return entry.tool()?.open(model, Input::Link { link: text, is_pasted });
     }
 
     let cmds = match Destination::of(text) {

@@ -83,10 +83,12 @@ pub type InputFile<'a> = (&'a str, &'a [u8]);
 
 /// What a tool is to open.
 pub enum Input<'a> {
-    /// The page's address.
-    Address(&'a str),
-    /// A link that was pasted, or handed over by a script. It gets an entry in the history.
-    Pasted(&'a str),
+    /// A link that was pasted, or handed over by a script, gets an entry in the browser's history.
+    /// Any other is the page's address.
+    Link {
+        link: &'a str,
+        is_pasted: bool,
+    },
     Files(&'a [InputFile<'a>]),
     /// The open run, from which the user has switched to its mode.
     OpenRun,

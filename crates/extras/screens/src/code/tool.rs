@@ -45,8 +45,7 @@ impl Tool for Tests {
         // It has the commands that copy, and that choose and save files.
         editing()?;
         Ok(match input {
-            Input::Address(link) => open::address(model, link, false),
-            Input::Pasted(link) => open::address(model, link, true),
+            Input::Link { link, is_pasted } => open::address(model, link, is_pasted),
             Input::Files(files) => open::files(model, files),
             Input::OpenRun => Vec::new(),
         })

@@ -72,10 +72,13 @@ impl Tool for Experiments {
 
     fn open(&self, model: &mut Model, input: Input) -> Outcome {
         match input {
-            Input::Address(link) => open::link(model, link),
-            Input::Pasted(link) => Ok(show_address(open::link(model, link)?, model)),
+            Input::Link { link, is_pasted: false } => open::link(model, link),
+            Input::Link { link, is_pasted: true } => {
+                Ok(show_address(open::link(model, link)?, model))
+            }
             Input::Files(files) => match loaded(&LINK_OF_FILES)?(files)? {
-                Ok(link) => self.open(model, Input::Pasted(&link.unwrap_or_default())),
+                Ok(link) => self
+                    .open(model, Input::Link { link: &link.unwrap_or_default(), is_pasted: true }),
                 Err(why) => Ok(fail(model, sentence(&why), None, "")),
             },
             Input::OpenRun => {

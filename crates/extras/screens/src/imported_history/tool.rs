@@ -41,8 +41,8 @@ impl Tool for Histories {
         // It has the commands that copy, and that choose files.
         editing()?;
         Ok(match input {
-            Input::Address(_) | Input::OpenRun => open::open(model, &[]),
-            Input::Pasted(_) => {
+            Input::Link { is_pasted: false, .. } | Input::OpenRun => open::open(model, &[]),
+            Input::Link { is_pasted: true, .. } => {
                 let entry = Cmd::ShowPayload { payload: HISTORY.to_string(), push: true };
                 open::open(model, &[]).into_iter().chain([entry]).collect()
             }

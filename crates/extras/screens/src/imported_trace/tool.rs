@@ -50,8 +50,10 @@ impl Tool for Traces {
         // It has the commands that copy, and that choose and save files.
         editing()?;
         Ok(match input {
-            Input::Address(link) => open::link(model, link, false),
-            Input::Pasted(link) => show_address(open::link(model, link, true), model),
+            Input::Link { link, is_pasted } => {
+                let cmds = open::link(model, link, is_pasted);
+                if is_pasted { show_address(cmds, model) } else { cmds }
+            }
             Input::Files(files) => show_address(open::files(model, &decoded_all(files)?), model),
             Input::OpenRun => Vec::new(),
         })

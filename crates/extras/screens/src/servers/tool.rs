@@ -36,8 +36,7 @@ impl Tool for YourServers {
         // It has the commands that copy, and that choose and save files.
         editing()?;
         Ok(match input {
-            Input::Address(link) => open::link(model, link, false),
-            Input::Pasted(link) => open::link(model, link, true),
+            Input::Link { link, is_pasted } => open::link(model, link, is_pasted),
             Input::Files(files) => open::files(model, &decoded_all(files)?),
             Input::OpenRun => Vec::new(),
         })
