@@ -100,7 +100,8 @@ pub enum Author {
     BuiltIn,
     /// A user who comments on a run, in a scenario's text or in the page. The generated notes stay.
     Annotator,
-    /// A user who tells a whole run in one language, in place of the generated notes.
+    /// A user who adds or rewords a note in a fully written story, such as a lesson. The page shows
+    /// only that story's notes and generates none. The text is kept in the user's language alone.
     Storyteller,
 }
 

@@ -51,8 +51,7 @@ pub enum Tab {
     Events,
     /// Invariants, liveness and the verdicts on what clients saw.
     Checks,
-    /// What a real program wrote to standard error.
-    /// That of the tool whose run is open.
+    /// The tab that a tool adds to its runs, such as a tested program's standard error.
     OfTool,
     Rules,
     Setup,

@@ -98,11 +98,12 @@ pub enum Input<'a> {
 #[derive(Clone, Copy)]
 pub enum Part<'a> {
     Screen,
-    /// The open dialog with its frame: the tool's own, or Share over its screen.
+    /// The whole dialog that is open, with its title and its close button. A tool draws the dialogs
+    /// that it has opened itself, and the Share dialog while its screen is shown.
     Dialog,
     /// A bar above any run.
     AboveRun,
-    /// The parts of its run.
+    /// This and the next four are the areas around a run that the tool has made.
     Column(&'a RenderContext<'a>),
     Events(&'a RenderContext<'a>),
     Toolbar(&'a RenderContext<'a>),

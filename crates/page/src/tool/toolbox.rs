@@ -81,7 +81,8 @@ pub fn shown(model: &Model) -> Option<&'static dyn Tool> {
     named(model.shown_tool()?.id)?.tool().ok()
 }
 
-/// A part of the shown tool's run; nothing if it has no such part.
+/// Lets the tool that made the open run, such as an imported trace, draw one area of the page: the
+/// toolbar, say, or the list of events. The area stays empty if the tool has nothing for it.
 pub fn part_of_run(context: &RenderContext, part: Part) -> Html {
     let tool = shown(context.model);
     tool.and_then(|tool| tool.view(part, context.ui, context.model)).unwrap_or_default()

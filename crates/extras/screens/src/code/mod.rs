@@ -55,7 +55,8 @@ pub static INFO: ToolInfo = ToolInfo {
     },
     ..ToolInfo::new(CODE, StaticText::new("Test your code", "测试你的代码"))
 };
-/// Where the page is until a test has a run to show.
+/// The screen "Test your code". The page shows it until the user's program has run, and then
+/// shows that run.
 pub const PLACE: Place = Place::Tool(&INFO);
 
 /// Whether the open run is that of a test.
@@ -63,7 +64,8 @@ pub fn has_test(model: &Model) -> bool {
     model.run_source() == RunSource::Tool(&INFO)
 }
 
-/// Whether a test is open, even if it has not produced a run yet.
+/// Whether the user is testing a program: the screen "Test your code" is shown, or the open run is
+/// that program's.
 pub fn is_testing(model: &Model) -> bool {
     model.place == PLACE || has_test(model)
 }

@@ -53,7 +53,7 @@ pub struct ShareProps {
     pub imported: bool,
     /// Whether this is a Mermaid diagram, which has no events to export.
     pub is_diagram: bool,
-    /// A test's own section, which replaces the Save button.
+    /// The section that a tool adds for its run, which replaces the Save button.
     pub of_tool: Option<Html>,
     /// The scenario's text, if somebody has written it or the editor shows it.
     pub text: Option<String>,
